@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_violation.h"
 #include "agent/core/plan/ha_plan_repair.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
 
@@ -97,6 +98,14 @@ static gboolean is_split(const HaView *view, const HaConfigVm *vm, const GPtrArr
     return FALSE;
 }
 
+/* A host to which a VM has failed to migrate, while it has failed at least twice, is no place for it. */
+static gboolean keeps_failing(const HaCore *core, const HaConfigVm *vm, const char *node)
+{
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
+
+    return attempts && attempts->attempts >= 2 && ha_strings_find(attempts->tried, node);
+}
+
 /* TRUE only if a placement keeps the rule wherever the other VMs go. */
 static gboolean can_keep(const HaCore *core, const GPtrArray *changes, const HaConfigVm *vm, const HaGroup *group)
 {
@@ -118,7 +127,7 @@ static gboolean can_keep(const HaCore *core, const GPtrArray *changes, const HaC
     ha_promises_move(promises, vm->name, NULL);
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
-        n_hosts += !is_emptied(changes, node) &&
+        n_hosts += !is_emptied(changes, node) && !keeps_failing(core, vm, node->node) &&
                    ha_place_check(view, vm->name, node->node, promises, NULL, NULL) == HA_BLOCK_NONE &&
                    (!together || takes_all(core, kin, node->node, promises));
     }

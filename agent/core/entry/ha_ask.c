@@ -76,6 +76,13 @@ static void limit_queue(const HaCore *core, HaLimits *limits)
     limits->queue = TRUE;
 }
 
+static HaSetback setback_of(gconstpointer data, const char *vm)
+{
+    const HaCore *core = data;
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
+    return (HaSetback){attempts ? attempts->attempts : 0, !ha_memory_may_retry(core->memory, vm, core->view->now_ms)};
+}
+
 HaLimits ha_core_limits(const HaCore *core)
 {
     const HaConfig *config = core->view->config;
@@ -90,6 +97,8 @@ HaLimits ha_core_limits(const HaCore *core)
         .host_mibps = core->settings.host_mibps,
         .pause_ms = core->settings.pause_ms,
         .notes = ha_memory_notes(core->memory),
+        .setback = setback_of,
+        .setback_data = core,
     };
     if (config && config->moves_per_cluster)
         limits.moves_per_cluster = config->moves_per_cluster;

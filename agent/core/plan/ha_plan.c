@@ -9,6 +9,7 @@
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_room.h"
+#include "agent/core/plan/ha_plan_setback.h"
 #include "agent/core/plan/ha_plan_together.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/util/ha_block_words.h"
@@ -239,6 +240,8 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
 static gint by_size_descending(gconstpointer a, gconstpointer b)
 {
     const HaPlanMove *x = *(HaPlanMove *const *)a, *y = *(HaPlanMove *const *)b;
+    if (x->yields != y->yields)
+        return x->yields ? 1 : -1;
     if (x->exempt != y->exempt)
         return x->exempt ? 1 : -1;
     if (x->mem_mib != y->mem_mib)
@@ -282,7 +285,8 @@ static void place_first(
     const HaGroup *group = ha_plan_bound(builder->view, first->vm);
     for (guint i = 0; group && i < line->len; i++) {
         const HaPlanMove *move = line->pdata[i];
-        if (move == first || move->to || move->block != HA_BLOCK_NONE || group_of(builder->view, move->vm) != group)
+        gboolean follows = move->block == HA_BLOCK_NONE || move->block == HA_BLOCK_NO_TARGET;
+        if (move == first || move->to || !follows || group_of(builder->view, move->vm) != group)
             continue;
         mem_mib += move->mem_mib;
         g_ptr_array_add(followers, move->vm);
@@ -415,6 +419,8 @@ static GPtrArray *place_together(const Builder *builder, HaPlan *plan, guint wit
             return g_steal_pointer(&room);
     }
     place_anew(builder, plan, builder->aims, NULL);
+    if (ha_plan_setback_yield(builder->view, builder->limits, plan))
+        place_anew(builder, plan, builder->aims, NULL);
     return NULL;
 }
 
@@ -549,7 +555,7 @@ HaPlan *ha_plan_drain_on(
     Builder builder = {view, limits, tried, aims, "chosen earlier and still suitable", permit, HA_REASON_DRAIN, FALSE};
     g_autoptr(GPtrArray) nodes = g_ptr_array_new();
     g_ptr_array_add(nodes, (char *)node);
-    HaPlan *plan = ha_plan_override(view, nodes, permit, plan_empty, &builder);
+    HaPlan *plan = ha_plan_override(view, limits, nodes, permit, tried, plan_empty, &builder);
     hold_stops(&builder, plan, view->config ? ha_config_find_node(view->config, node) : NULL);
     return plan;
 }
@@ -558,7 +564,7 @@ HaPlan *ha_plan_drain_all(
     const HaView *view, const HaLimits *limits, const GPtrArray *nodes, const HaPermit *permit, GHashTable *tried)
 {
     Builder builder = {view, limits, tried, NULL, NULL, permit, HA_REASON_DRAIN, nodes->len > 1};
-    HaPlan *plan = ha_plan_override(view, nodes, permit, plan_empty, &builder);
+    HaPlan *plan = ha_plan_override(view, limits, nodes, permit, tried, plan_empty, &builder);
     if (builder.several)
         g_clear_pointer(&plan->node, g_free);
     return plan;
@@ -571,9 +577,10 @@ HaPlan *ha_plan_return(const HaView *view, const HaLimits *limits, const char *n
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
         const char *from = ha_view_where(view, vm->name).node;
-        if (from && !vm->pin && g_strcmp0(vm->home, node) == 0 && strcmp(from, node) != 0)
+        if (from && !vm->pin && strcmp(from, node) != 0 && ha_plan_returns(view, vm, node))
             g_ptr_array_add(plan->moves, new_move(&builder, vm->name, from));
     }
+    ha_plan_setback_yield(view, limits, plan);
     finish(&builder, plan, node);
     return plan;
 }

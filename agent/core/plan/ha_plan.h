@@ -27,6 +27,7 @@ typedef struct {
     HaOutlook outlook;     /* the same with its range; all 0 when blocked */
     gboolean copies;       /* disks that one host alone has go along */
     gboolean exempt;       /* from its group's hard affinity, which no placement keeps (ha_plan_override.h) */
+    gboolean yields;       /* it cannot begin now, so other VMs choose first (ha_plan_setback.h) */
     gboolean suspendable;  /* it is blocked, and would not be with --suspend-rules */
     guint32 wave;          /* 1-based: moves of a wave are handed to Pacemaker together; 0 when blocked */
     GPtrArray *candidates; /* HaCandidate*, ascending node */
@@ -42,6 +43,12 @@ typedef struct {
     char *why;           /* nullable: what the plan as a whole is for, with numbers */
 } HaPlan;
 
+/* A VM's failed migrations from its present host. */
+typedef struct {
+    guint failures;
+    gboolean waits; /* its next attempt is not due */
+} HaSetback;
+
 typedef struct {
     guint32 moves_per_node;        /* at once, as source or target */
     guint32 moves_per_cluster;     /* at once */
@@ -55,6 +62,8 @@ typedef struct {
     gboolean copies;               /* VMs may take along the disks that one host alone has */
     const char *instead;           /* nullable, borrowed: ha_policy_override's text for the only move */
     gboolean queue;                /* live moves begin in their order, each when a slot is free (ha_queue.h) */
+    HaSetback (*setback)(gconstpointer data, const char *vm); /* nullable */
+    gconstpointer setback_data;                               /* borrowed */
 } HaLimits;
 
 HaPlanMove *ha_plan_move_new(const char *vm, const char *from);
@@ -160,7 +169,8 @@ HaPlan *ha_plan_drain_on(const HaView *view, const HaLimits *limits, const char 
 HaPlan *ha_plan_drain_all(
     const HaView *view, const HaLimits *limits, const GPtrArray *nodes, const HaPermit *permit, GHashTable *tried);
 
-/** ha_plan_return - bring home every VM whose hactl-home is @node. Same arguments. */
+/** ha_plan_return - bring home every VM whose hactl-home is @node, and the VMs that have to stay together with
+ * it. Same arguments. */
 HaPlan *ha_plan_return(const HaView *view, const HaLimits *limits, const char *node, GHashTable *tried);
 
 /** ha_plan_migrate - one VM. @to: nullable. One move, blocked or not. */

@@ -2,8 +2,17 @@
 #include "agent/core/plan/ha_plan_override.h"
 
 #include "agent/core/model/ha_rules.h"
+#include "agent/core/plan/ha_plan_setback.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/util/ha_sorted.h"
+
+#define FAILURES_MIN 2u /* one failure may be an accident; after the third the VM may be restarted */
+
+typedef struct {
+    const HaLimits *limits;
+    GHashTable *tried; /* nullable */
+} Failures;
 
 static const HaGroup *ruled_group(const HaView *view, const char *vm)
 {
@@ -27,6 +36,15 @@ static gboolean restarts_instead(const HaView *view, const HaPlanMove *move)
            ha_plan_movable(view, move->vm, NULL) == HA_BLOCK_NONE;
 }
 
+/* The planner returns to a target that has failed only if there is no other. */
+static gboolean fails_again(const Failures *failures, const HaPlanMove *move)
+{
+    const GPtrArray *tried = failures->tried ? g_hash_table_lookup(failures->tried, move->vm) : NULL;
+
+    return move->to && tried && ha_strings_find(tried, move->to) &&
+           ha_plan_setback(failures->limits, move->vm).failures >= FAILURES_MIN;
+}
+
 static void exempt_group(HaSuppose *suppose, const HaView *view, const HaPlan *plan, const HaGroup *group)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
@@ -37,14 +55,15 @@ static void exempt_group(HaSuppose *suppose, const HaView *view, const HaPlan *p
 }
 
 /* Returns: (transfer full); NULL if no VM is exempt. */
-static HaSuppose *suppose_exempt(const HaView *view, const HaPlan *strict, const HaPermit *permit)
+static HaSuppose *suppose_exempt(
+    const HaView *view, const Failures *failures, const HaPlan *strict, const HaPermit *permit)
 {
     HaSuppose *suppose = NULL;
 
     for (guint i = 0; i < strict->moves->len; i++) {
         const HaPlanMove *move = strict->moves->pdata[i];
         const HaGroup *group = ruled_group(view, move->vm);
-        if (!group || !(lacks_target(move) || restarts_instead(view, move)) ||
+        if (!group || !(lacks_target(move) || restarts_instead(view, move) || fails_again(failures, move)) ||
             ha_override_asked(view->config, move->from, permit) == HA_OVERRIDE_NONE)
             continue;
         suppose = suppose ? suppose : ha_suppose_new(view);
@@ -77,6 +96,18 @@ static guint n_restarts(const HaPlan *plan)
     return n;
 }
 
+/* Does @relaxed have a new target for an exempt VM whose targets in @strict have failed? */
+static gboolean avoids_failure(const Failures *failures, const HaPlan *relaxed, const HaPlan *strict)
+{
+    for (guint i = 0; i < strict->moves->len; i++) {
+        const HaPlanMove *move = strict->moves->pdata[i];
+        const HaPlanMove *then = fails_again(failures, move) ? find_move(relaxed, move->vm) : NULL;
+        if (then && then->exempt && then->to && !fails_again(failures, then))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 static gboolean moves_exempt(const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
@@ -88,21 +119,24 @@ static gboolean moves_exempt(const HaPlan *plan)
 }
 
 /* Where the exemption changes nothing, the second plan names the real obstacles instead of the rule. */
-static gboolean is_preferred(const HaPlan *relaxed, const HaPlan *strict)
+static gboolean is_preferred(const Failures *failures, const HaPlan *relaxed, const HaPlan *strict)
 {
     if (relaxed->n_blocked != strict->n_blocked)
         return relaxed->n_blocked < strict->n_blocked;
-    return n_restarts(relaxed) < n_restarts(strict) || !moves_exempt(relaxed);
+    return n_restarts(relaxed) < n_restarts(strict) || !moves_exempt(relaxed) ||
+           (n_restarts(relaxed) == n_restarts(strict) && avoids_failure(failures, relaxed, strict));
 }
 
 /* ---- what the plan says ---- */
 
-static void say_override(const HaView *view, HaPlanMove *move, HaOverride override)
+/* @failed: a placement keeps the rule, but the migrations to it have failed. */
+static void say_override(const HaView *view, HaPlanMove *move, HaOverride override, gboolean failed)
 {
     g_autofree char *rule = ha_rules_affinity_text(ruled_group(view, move->vm));
     g_autofree char *cause = ha_override_cause(override, move->from), *choice = move->detail;
 
-    move->detail = g_strdup_printf("overrides %s, because no placement keeps it and %s; %s", rule, cause, choice);
+    move->detail = g_strdup_printf("overrides %s, because %s and %s; %s", rule,
+        failed ? "the migrations that keep it have failed" : "no placement keeps it", cause, choice);
 }
 
 /* Returns: (transfer full) the rules, with the VMs of @group where they are after @plan. */
@@ -123,7 +157,7 @@ static HaRules *rules_after(const HaView *view, const HaPlan *plan, const HaGrou
 }
 
 /* An exempt VM may keep its rule after all. */
-static void say_overrides(const HaView *view, HaPlan *plan, const HaPermit *permit)
+static void say_overrides(const HaView *view, HaPlan *plan, const HaPlan *strict, const HaPermit *permit)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         HaPlanMove *move = plan->moves->pdata[i];
@@ -133,8 +167,9 @@ static void say_overrides(const HaView *view, HaPlan *plan, const HaPermit *perm
             continue;
         const HaGroup *group = ruled_group(view, move->vm);
         g_autoptr(HaRules) rules = rules_after(view, plan, group);
+        const HaPlanMove *kept = plan == strict ? NULL : find_move(strict, move->vm);
         if (ha_rules_forbid(rules, move->vm, group->name, move->to, NULL))
-            say_override(view, move, override);
+            say_override(view, move, override, kept && kept->to && kept->mode == move->mode);
     }
 }
 
@@ -162,18 +197,19 @@ static gboolean overrides_all(const HaView *view, const GPtrArray *nodes, const 
     return TRUE;
 }
 
-HaPlan *ha_plan_override(
-    const HaView *view, const GPtrArray *nodes, const HaPermit *permit, HaPlanEmpty plan_empty, gconstpointer data)
+HaPlan *ha_plan_override(const HaView *view, const HaLimits *limits, const GPtrArray *nodes, const HaPermit *permit,
+    GHashTable *tried, HaPlanEmpty plan_empty, gconstpointer data)
 {
     static const HaPermit suspension = {.suspends_rules = TRUE};
+    Failures failures = {limits, tried};
     g_autoptr(HaPlan) strict = plan_empty(view, nodes, data);
-    g_autoptr(HaSuppose) allowed = suppose_exempt(view, strict, permit);
+    g_autoptr(HaSuppose) allowed = suppose_exempt(view, &failures, strict, permit);
     g_autoptr(HaPlan) relaxed = allowed ? plan_empty(ha_suppose_view(allowed), nodes, data) : NULL;
-    HaPlan **chosen = relaxed && is_preferred(relaxed, strict) ? &relaxed : &strict;
+    HaPlan **chosen = relaxed && is_preferred(&failures, relaxed, strict) ? &relaxed : &strict;
 
-    say_overrides(view, *chosen, permit);
+    say_overrides(view, *chosen, strict, permit);
     gboolean offers = (*chosen)->n_blocked && view->config && !overrides_all(view, nodes, permit);
-    g_autoptr(HaSuppose) offered = offers ? suppose_exempt(view, strict, &suspension) : NULL;
+    g_autoptr(HaSuppose) offered = offers ? suppose_exempt(view, &failures, strict, &suspension) : NULL;
     g_autoptr(HaPlan) suspended = offered ? plan_empty(ha_suppose_view(offered), nodes, data) : NULL;
     if (suspended && suspended->n_blocked < (*chosen)->n_blocked)
         offer_suspension(view, nodes, permit, *chosen, suspended);
@@ -183,7 +219,7 @@ HaPlan *ha_plan_override(
 void ha_plan_override_part(const HaView *view, HaPlanMove *move, HaOverride override)
 {
     move->exempt = TRUE;
-    say_override(view, move, override);
+    say_override(view, move, override, FALSE);
 }
 
 /* ---- one VM, for displays ---- */

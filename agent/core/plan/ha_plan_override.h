@@ -15,9 +15,13 @@
 /* Plans the drain of @nodes (char*) in @view, in which VMs may be exempt. Returns: (transfer full). */
 typedef HaPlan *(*HaPlanEmpty)(const HaView *view, const GPtrArray *nodes, gconstpointer data);
 
-/** ha_plan_override - @permit: nullable. Returns: (transfer full) one of the plans of @plan_empty. */
-HaPlan *ha_plan_override(
-    const HaView *view, const GPtrArray *nodes, const HaPermit *permit, HaPlanEmpty plan_empty, gconstpointer data);
+/**
+ * ha_plan_override - a VM is also exempt if its migrations have failed repeatedly, to every host that keeps the rule.
+ * @permit: nullable. @tried: nullable, vm -> GPtrArray of the targets that failed.
+ * Returns: (transfer full) one of the plans of @plan_empty.
+ */
+HaPlan *ha_plan_override(const HaView *view, const HaLimits *limits, const GPtrArray *nodes, const HaPermit *permit,
+    GHashTable *tried, HaPlanEmpty plan_empty, gconstpointer data);
 
 /** ha_plan_override_part - @move, which was planned with the rest of its group, begins without them. */
 void ha_plan_override_part(const HaView *view, HaPlanMove *move, HaOverride override);

@@ -3,6 +3,8 @@
 
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_violation.h"
+#include "agent/core/plan/ha_plan_setback.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/core/util/ha_sorted.h"
 
 typedef struct {
@@ -30,7 +32,8 @@ static gboolean add_move(const Repair *repair, HaPlan *plan, guint index, const 
     guint64 mem_mib = ha_view_vm_mem_mib(repair->view, vm);
     g_autofree char *overrun = ha_plan_overrun(repair->view, repair->limits, vm, member->node, to, mem_mib);
 
-    if (overrun || !member->vm->wanted_running || ha_plan_movable(repair->view, vm, NULL) != HA_BLOCK_NONE)
+    if (overrun || !member->vm->wanted_running || ha_plan_movable(repair->view, vm, NULL) != HA_BLOCK_NONE ||
+        ha_plan_setback(repair->limits, vm).waits)
         return FALSE;
     HaPlanMove *move = ha_plan_move_new(vm, member->node);
     move->to = g_strdup(to);
@@ -126,4 +129,46 @@ HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaGroup
     HaPlan *plan = cheapest(&repair);
     repair.tried = NULL;
     return plan ? plan : cheapest(&repair);
+}
+
+/* ---- what prevents a repair ---- */
+
+/* Would the rule hold for the member at @index on @node, as far as that member can bring that about? */
+static gboolean restores(
+    const HaConfig *config, const HaGroup *group, const GArray *members, guint index, const char *node)
+{
+    gboolean meets = FALSE;
+
+    for (guint i = 0; i < members->len; i++) {
+        const char *at = g_array_index(members, HaViolationMember, i).node;
+        meets |= ha_group_apart_by_site(group) ? ha_site_same(config, at, node) : g_str_equal(at, node);
+    }
+    return group->affinity == HA_AFFINITY_APART
+               ? !meets
+               : !g_str_equal(g_array_index(members, HaViolationMember, index).node, node);
+}
+
+char *ha_plan_repair_obstacle(
+    const HaView *view, const HaGroup *group, const GArray *members, guint index, char **ret_remedy)
+{
+    const char *vm = g_array_index(members, HaViolationMember, index).vm->name;
+    g_autofree char *violation = ha_violation_of(view->config, group, members, index);
+    g_autoptr(HaPromises) promises = ha_promises_new();
+
+    for (guint i = 0; violation && i < view->config->nodes->len; i++) {
+        const HaConfigNode *node = view->config->nodes->pdata[i];
+        g_autofree char *detail = NULL;
+        if (!ha_place_in_service(view, node) || !restores(view->config, group, members, index, node->node))
+            continue;
+        HaBlock block = ha_plan_movable(view, vm, &detail);
+        if (block == HA_BLOCK_NONE) {
+            block = ha_place_check(view, vm, node->node, promises, NULL, &detail);
+            if (block != HA_BLOCK_NODE_BANNED)
+                continue;
+        }
+        char *text = ha_block_words(block, detail, vm, node->node, ret_remedy);
+        ha_block_words_without_restart(*ret_remedy);
+        return text;
+    }
+    return NULL;
 }

@@ -11,10 +11,19 @@
 /**
  * ha_plan_repair - for anti-affinity, the move of the smallest VM that has a target. For affinity, the moves that bring
  * the whole group onto one host with the least memory to copy; they all begin together. VMs that
- * return to their home host are preferred.
+ * return to their home host are preferred. A VM that waits for a retry is passed over, so that another one is tried.
  * @tried: nullable, vm -> GPtrArray of nodes that are its last choice.
  * Returns: (transfer full); NULL if the rule holds, or if no live migration can restore it now.
  */
 HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaGroup *group, GHashTable *tried);
+
+/**
+ * ha_plan_repair_obstacle - what keeps one VM from a host that would restore the rule: the VM's own state, or a
+ * location constraint. A lack of hosts or memory does not count, since the violation's own problem reports that.
+ * @members: ha_violation_members. @ret_remedy: (transfer full), may be NULL; set only with a result.
+ * Returns: (transfer full); NULL if there is no such obstacle.
+ */
+char *ha_plan_repair_obstacle(
+    const HaView *view, const HaGroup *group, const GArray *members, guint index, char **ret_remedy);
 
 #endif

@@ -139,3 +139,22 @@ void ha_plan_waves(HaPlan *plan, const HaView *view, const HaLimits *limits)
     }
     g_ptr_array_sort(plan->moves, by_wave);
 }
+
+gboolean ha_plan_returns(const HaView *view, const HaConfigVm *vm, const char *node)
+{
+    if (g_strcmp0(vm->home, node) == 0)
+        return TRUE;
+    const HaGroup *group = vm->wanted_running ? ha_plan_bound(view, vm->name) : NULL;
+    const HaConfigNode *home = vm->home ? ha_config_find_node(view->config, vm->home) : NULL;
+    if (home && (ha_node_wish(home)->kind == HA_WISH_RETURN || ha_node_wish(home)->resumes))
+        return FALSE; /* two returns must not move it at once */
+    for (guint i = 0; group && i < view->config->vms->len; i++) {
+        const HaConfigVm *other = view->config->vms->pdata[i];
+        if (g_strcmp0(other->home, node) != 0 || !other->wanted_running || ha_plan_bound(view, other->name) != group)
+            continue;
+        const char *at = ha_view_where(view, other->name).node;
+        if (at && !g_str_equal(at, node))
+            return TRUE;
+    }
+    return FALSE;
+}

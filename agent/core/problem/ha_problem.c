@@ -372,8 +372,8 @@ static const HaProblem networks[] = {
 
 static const HaProblem migration[] = {
     {"move-blocked", STATUS, 0, "a VM should migrate but cannot",
-        "The VM stays on its host, which holds up a drain, an evacuation or a return. 'hactl explain VM' shows what "
-        "blocks "
+        "The VM stays on its host, which holds up a drain, an evacuation, a return or the repair of a hard rule. "
+        "'hactl explain VM' shows what blocks "
         "it. The VM migrates without another command once that has been resolved."},
     {"move-failed", STATUS, 0, "a migration failed and will be retried",
         "The VM keeps running on the source host. If the retries also fail, fix the error that the message and 'hactl "

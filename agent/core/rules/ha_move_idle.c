@@ -15,8 +15,11 @@ static char *start_error(const HaConfigVm *vm)
 char *ha_move_idle_refusal(const HaConfigVm *vm)
 {
     g_autofree char *error = start_error(vm);
-    if (!error || vm->pin_mode != HA_MOVE_LIVE)
+    if (!error)
         return NULL;
+    if (vm->pin_mode != HA_MOVE_LIVE)
+        return g_strdup_printf(
+            "the start on %s failed: %s; Pacemaker has started the VM on another host", vm->pin, error);
     return g_strdup_printf("the migration was interrupted, and %s refused to start the VM: %s", vm->pin, error);
 }
 

@@ -7,6 +7,7 @@
 
 /**
  * ha_move_idle_refusal - when the source is lost during a live migration, Pacemaker tries a start on the target.
+ * So does a restart; if that VM runs elsewhere by now, its pin would restart it again whenever the failure expires.
  * @vm: has a pin.
  *
  * Returns: (transfer full) NULL unless that start has failed.

@@ -3,8 +3,10 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_violation.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
+#include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/util/ha_block_words.h"
@@ -124,6 +126,29 @@ static void add_busy(const HaView *view, const HaConfigVm *vm, GPtrArray *findin
         "should migrate but cannot: %s", text);
 }
 
+/* A drain reports its own VMs. */
+static void add_unrepaired(const HaCore *core, const HaGroup *group, GPtrArray *findings)
+{
+    const HaView *view = core->view;
+    g_autofree char *violation = ha_violation(view, group);
+
+    if (!violation)
+        return;
+    HaLimits limits = ha_core_limits(core);
+    g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, NULL);
+    g_autoptr(GArray) members = ha_violation_members(view, group);
+    for (guint i = 0; !plan && i < members->len; i++) {
+        const char *vm = g_array_index(members, HaViolationMember, i).vm->name;
+        g_autofree char *remedy = NULL, *obstacle = NULL;
+        if (ha_core_move(core, vm).state == HA_MOVE_NONE)
+            obstacle = ha_plan_repair_obstacle(view, group, members, i, &remedy);
+        if (obstacle)
+            ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm,
+                remedy ? ha_remedy_received(remedy) : ha_remedy("see `hactl vm show {}`"),
+                "should migrate to restore the hard rule of group %s but cannot: %s", group->name, obstacle);
+    }
+}
+
 void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
 {
     const HaConfig *config = core->view->config;
@@ -138,6 +163,8 @@ void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
         if (attempts && awaits_retry(core, vm, attempts))
             add_failed(core, vm, attempts, findings);
     }
+    for (guint i = 0; config && i < config->groups->len; i++)
+        add_unrepaired(core, config->groups->pdata[i], findings);
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         gboolean interrupted = node->wish.kind == HA_WISH_RETURN && node->imposed.hardware;

@@ -52,14 +52,6 @@ static guint hash_of(const HaPlan *plan)
     return hash;
 }
 
-static gboolean is_due(const HaCore *core, const HaPlan *plan)
-{
-    for (guint i = 0; i < plan->moves->len; i++)
-        if (!ha_memory_may_retry(core->memory, ((const HaPlanMove *)plan->moves->pdata[i])->vm, core->view->now_ms))
-            return FALSE;
-    return TRUE;
-}
-
 /* Pacemaker does not count the movers, so a migration that it has to run waits until the queue is empty. */
 static gboolean keeps_limits(const HaCore *core, const HaPlan *plan)
 {
@@ -99,7 +91,7 @@ static void act(HaCore *core, GPtrArray *effects)
     for (guint i = 0; i < view->config->groups->len; i++) {
         const HaGroup *group = view->config->groups->pdata[i];
         g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, ha_memory_tried(core->memory));
-        if (!plan || !is_settled(view, group) || !is_due(core, plan) || !keeps_limits(core, plan))
+        if (!plan || !is_settled(view, group) || !keeps_limits(core, plan))
             continue;
         if (has_member_to_start(view, group) && hash_of(plan) != planned)
             look->planned = hash_of(plan);

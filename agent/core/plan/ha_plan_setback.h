@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * ha_plan_setback - how failed migrations change a plan, so that one VM that keeps failing holds up no other. Pure.
+ *
+ * While a VM waits for its retry, other VMs may take the place that was planned for it.
+ */
+#ifndef HA_PLAN_SETBACK_H
+#define HA_PLAN_SETBACK_H
+
+#include "agent/core/plan/ha_plan.h"
+
+/** ha_plan_setback - Returns: all 0 if @limits has no record of failures. */
+HaSetback ha_plan_setback(const HaLimits *limits, const char *vm);
+
+/**
+ * ha_plan_setback_yield - set `yields` in the moves of @plan that cannot begin now: the VM waits for a retry, or it has
+ * to stay together with a VM that waits or cannot migrate.
+ * Returns: TRUE if one of them has a target while another move lacks one.
+ */
+gboolean ha_plan_setback_yield(const HaView *view, const HaLimits *limits, HaPlan *plan);
+
+#endif
