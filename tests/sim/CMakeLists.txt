@@ -77,9 +77,12 @@ endforeach()
 # Ordinary life, and the progress check.
 add_test(NAME sim.search-life COMMAND hactl-sim search --life --seeds 300 --hosts 3 --uncounted)
 add_test(NAME sim.search-life-5 COMMAND hactl-sim search --life --from 301 --seeds 100 --uncounted)
+add_test(NAME sim.search-life-utilization COMMAND hactl-sim search --life --seeds 60 --hosts 3)
+add_test(NAME sim.search-life-pins COMMAND hactl-sim search --life --pacemaker-moves --seeds 60 --hosts 3 --uncounted)
 add_test(NAME sim.regressions-life
     COMMAND hactl-sim search --life --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions-life.txt)
-list(APPEND HA_SIM_TESTS sim.search-life sim.search-life-5 sim.regressions-life)
+list(APPEND HA_SIM_TESTS sim.search-life sim.search-life-5 sim.search-life-utilization sim.search-life-pins
+    sim.regressions-life)
 foreach(bug stale-job vague eager timid)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --life --hosts 3 --uncounted --seeds 5000 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
