@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_plan_repair.h"
+#include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/util/ha_block_words.h"
@@ -54,7 +55,7 @@ static void add_failed(const HaCore *core, const HaConfigVm *vm, const HaAttempt
     int left_s = (int)((MAX(attempts->retry_at_ms - core->view->now_ms, 0) + 999) / 1000);
 
     ha_finding_add(findings, "move-failed", HA_FINDING_WARNING, vm->name,
-        attempts->reason == HA_REASON_RETURN
+        attempts->reason == HA_REASON_RETURN && vm->home
             ? ha_remedy("fix the reported cause; the return to %s is retried in %d s", vm->home, left_s)
             : ha_remedy(
                   "fix the reported cause; if the VM still has to migrate, that is retried in %d s at the earliest",
@@ -81,6 +82,20 @@ static HaRemedy return_remedy(const HaConfigNode *home, const HaPlanMove *move)
         "the VM returns as soon as it can; to leave it on %s instead, run `hactl undrain %s`", move->from, home->node);
 }
 
+/* Returns: borrowed, nullable: a VM of @plan whose migration has failed, and that @vm has to stay together with. */
+static const char *failed_companion(const HaCore *core, const HaPlan *plan, const char *vm)
+{
+    const HaGroup *group = ha_plan_bound(core->view, vm);
+
+    for (guint i = 0; group && i < plan->moves->len; i++) {
+        const char *other = ((const HaPlanMove *)plan->moves->pdata[i])->vm;
+        if (!g_str_equal(other, vm) && ha_plan_bound(core->view, other) == group &&
+            ha_memory_attempts(core->memory, other))
+            return other;
+    }
+    return NULL;
+}
+
 static void add_return(const HaCore *core, const HaConfigNode *node, GPtrArray *findings)
 {
     g_autoptr(HaPlan) plan = ha_core_plan_return(core, node->node);
@@ -91,11 +106,16 @@ static void add_return(const HaCore *core, const HaConfigNode *node, GPtrArray *
         const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
         if (ha_move_state(core->view, vm) != HA_MOVE_NONE)
             continue;
+        const char *companion = failed_companion(core, plan, vm->name);
         if (move->block != HA_BLOCK_NONE)
             ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name, return_remedy(node, move),
                 "should return to %s but cannot: %s", node->node, move->detail);
         else if (attempts && attempts->reason == HA_REASON_RETURN)
             add_failed(core, vm, attempts, findings);
+        else if (companion)
+            ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name, return_remedy(node, move),
+                "should return to %s but cannot: it has to stay together with %s, whose migration has failed",
+                node->node, companion);
     }
 }
 

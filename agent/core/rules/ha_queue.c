@@ -9,6 +9,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_recovery_first.h"
@@ -160,6 +161,20 @@ gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node)
     return n && n >= 2 * ha_core_moves_from(core, node);
 }
 
+/* Has the return of a VM failed that @vm has to stay together with? The repair would only take @vm back to it. */
+static gboolean returns_alone(const HaView *view, const HaConfigVm *vm)
+{
+    const HaGroup *group = vm->pin_reason == HA_REASON_RETURN ? ha_plan_bound(view, vm->name) : NULL;
+
+    for (guint i = 0; group && i < view->config->vms->len; i++) {
+        const HaConfigVm *other = view->config->vms->pdata[i];
+        if (!other->pin && other->wanted_running && ha_plan_bound(view, other->name) == group &&
+            g_strcmp0(ha_view_where(view, other->name).node, vm->mark.from) == 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
 {
     const HaConfigNode *from = ha_config_find_node(view->config, vm->mark.from);
@@ -173,6 +188,8 @@ const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
     const HaConfigNode *to = ha_config_find_node(view->config, vm->pin);
     if (to && to->wish.kind == HA_WISH_DRAIN && !ha_mover_ends_soon(view, vm))
         return "the target host is being drained";
+    if (returns_alone(view, vm))
+        return "a VM that it has to stay together with could not migrate";
     return ha_mover_is_supported(view) ? NULL : "a host with an older version of hactl has joined";
 }
 
