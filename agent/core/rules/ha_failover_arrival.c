@@ -16,6 +16,13 @@ static void arrival_clear(void *thing)
 
 static const HaRecallKind ARRIVALS = {HA_RECALL_VMS, sizeof(Arrival), arrival_clear};
 
+/* The last report of a host that has just been fenced may still arrive. */
+static gboolean is_at_rest(const HaView *view, const HaWhere *where)
+{
+    const HaConfigNode *host = where->report ? ha_config_find_node(view->config, where->node) : NULL;
+    return host && host->state == HA_NODE_ONLINE && !where->leaving;
+}
+
 void ha_failover_arrival_watch(HaCore *core)
 {
     const GPtrArray *vms = core->view->config->vms;
@@ -24,7 +31,7 @@ void ha_failover_arrival_watch(HaCore *core)
         Arrival *arrival = ha_recall_of(core->recall, &ARRIVALS, vm->name);
         HaWhere where = ha_view_where(core->view, vm->name);
         const char *target = where.incoming ? where.incoming : where.leaving ? vm->pin : NULL;
-        if (!vm->wanted_running || !vm->managed || (!target && where.report && !where.leaving)) {
+        if (!vm->wanted_running || !vm->managed || (!target && is_at_rest(core->view, &where))) {
             arrival_clear(arrival);
         } else if (target && g_strcmp0(target, arrival->target) != 0) {
             g_free(arrival->target);
