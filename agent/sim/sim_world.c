@@ -76,10 +76,17 @@ SimEvent *sim_at(Sim *sim, gint64 delay_ms, SimFn fn)
     return event;
 }
 
+/* More events than this without time passing are an endless loop, which would otherwise fill the memory. */
+#define EVENTS_AT_ONCE_MAX 1000000U
+
 gboolean sim_run_until(Sim *sim, gint64 at_ms)
 {
+    guint at_once = 0;
     while (!sim->failed && sim->heap->len && ((SimEvent *)sim->heap->pdata[0])->at_ms <= at_ms) {
         SimEvent *event = pop(sim->heap);
+        at_once = event->at_ms == sim->now_ms ? at_once + 1 : 0;
+        if (at_once > EVENTS_AT_ONCE_MAX)
+            sim_fail(sim, SIM_UNBOUNDED, "the hosts keep each other busy in an endless loop");
         sim->now_ms = event->at_ms;
         event->fn(sim, event);
         event_free(event);
