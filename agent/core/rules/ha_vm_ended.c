@@ -14,7 +14,19 @@
 #define TOLD_S 120  /* IO_LIBVIRT_ENDS_S, and the clocks' difference */
 
 typedef struct {
+    char *node;
+    gint64 time_s; /* by that host's clock */
+} SeenEnd;
+
+static void seen_end_free(gpointer data)
+{
+    g_free(((SeenEnd *)data)->node);
+    g_free(data);
+}
+
+typedef struct {
     char *name;
+    GPtrArray *seen;    /* nullable; SeenEnd*, ascending node: the last end that was handled for each host */
     gint64 ended_s;     /* when it last ended by itself, by that host's clock; 0 never */
     gint64 crashed_s;   /* and crashed */
     guint crashes;      /* in a row */
@@ -27,6 +39,7 @@ typedef struct {
 
 static void clear(void *thing)
 {
+    g_clear_pointer(&((End *)thing)->seen, g_ptr_array_unref);
     g_free(((End *)thing)->ended_on);
     g_free(((End *)thing)->held_on);
     g_free(((End *)thing)->well_on);
@@ -189,6 +202,22 @@ static gboolean is_told(const End *mark, const HaReportEnd *end)
     return end->time_s <= mark->ended_s && mark->ended_s - end->time_s < TOLD_S;
 }
 
+/* Two hosts can each report an end of the VM, with clocks so far apart that each end looks newer than the other. */
+static gboolean is_seen(const End *mark, const char *node, const HaReportEnd *end)
+{
+    const SeenEnd *seen = mark->seen ? ha_sorted_find(mark->seen, node) : NULL;
+    return seen && seen->time_s == end->time_s;
+}
+
+static void set_seen(End *mark, const char *node, const HaReportEnd *end)
+{
+    SeenEnd *seen = g_new(SeenEnd, 1);
+    *seen = (SeenEnd){g_strdup(node), end->time_s};
+    if (!mark->seen)
+        mark->seen = g_ptr_array_new_with_free_func(seen_end_free);
+    ha_sorted_put(mark->seen, seen);
+}
+
 /* A panicked guest that libvirt preserves (on_crash=preserve) is left to ha_guest_ill.h. */
 static gboolean is_watched_panic(const HaView *view, const HaConfigVm *vm, const HaReportEnd *end, HaVmState state)
 {
@@ -212,7 +241,13 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
 {
     const HaConfigVm *vm = ha_config_find_vm(core->view->config, end->name);
     End *mark = vm ? ha_recall_of(core->recall, &ENDS, vm->name) : NULL;
-    if (!mark || is_told(mark, end) || is_hearsay(core, end))
+    if (!mark || is_seen(mark, node, end))
+        return;
+    if (is_told(mark, end)) {
+        set_seen(mark, node, end);
+        return;
+    }
+    if (is_hearsay(core, end))
         return;
     if (is_watched_panic(core->view, vm, end, HA_VM_RUNNING)) /* the VM's new state follows in a later report */
         return;
@@ -220,6 +255,7 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     if (interruption == HA_INTERRUPTION_UNDECIDED)
         return;
     mark->ended_s = end->time_s;
+    set_seen(mark, node, end);
     if (interruption == HA_INTERRUPTION_COPY || is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
     gboolean noticed = monitor_was_first(mark, vm, node);

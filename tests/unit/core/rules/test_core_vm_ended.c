@@ -54,6 +54,19 @@ static void a_crash_is_told_once_and_counted(void **state)
     bench_free(&bench);
 }
 
+static void ends_on_hosts_with_different_clocks_are_told_once(void **state)
+{
+    Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+    give_end(&bench, HA_END_CRASHED, 1000);
+    HaReport *report = ha_report_new("node2", 1);
+    report->libvirt = HA_LIBVIRT_OK;
+    g_ptr_array_add(report->ends, ha_report_end_new("vm1", HA_END_CRASHED, 2000));
+    step(&bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+    give_config(&bench);
+    assert_string_equal(said(&bench), "");
+    bench_free(&bench);
+}
+
 static void the_advice_after_the_last_crash_names_the_vm(void **state)
 {
     Bench bench = bench_with(HA_SHUTDOWN_RESTART);
@@ -317,6 +330,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_crash_is_told_once_and_counted),
+        cmocka_unit_test(ends_on_hosts_with_different_clocks_are_told_once),
         cmocka_unit_test(the_advice_after_the_last_crash_names_the_vm),
         cmocka_unit_test(a_panic_that_is_preserved_is_no_end),
         cmocka_unit_test(a_panic_is_judged_when_the_state_has_followed),
