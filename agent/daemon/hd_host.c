@@ -7,6 +7,7 @@
 #include "agent/io/host/io_cards.h"
 #include "agent/io/host/io_host.h"
 #include "agent/io/host/io_leave.h"
+#include "agent/local/io_firmware.h"
 
 #define FACTS_OVERDUE_MS 30000u
 
@@ -99,6 +100,14 @@ static void host_joined(HdDaemon *daemon)
     io_facts_again(daemon->facts, HA_FENCE_USED);
 }
 
+/* The resource agent cannot tell from a migration that Pacemaker or an admin began that the VM has to leave. */
+static void write_failing(HdDaemon *daemon)
+{
+    const HaConfig *config = ha_core_view(daemon->core)->config;
+    const HaConfigNode *node = config ? ha_config_find_node(config, daemon->self) : NULL;
+    io_firmware_vouch(ST_FAILING, node && node->grade == HA_GRADE_FAILING);
+}
+
 static void stop(HdDaemon *daemon)
 {
     io_progress_free(daemon->own.host->progress);
@@ -113,5 +122,7 @@ const HdPart hd_part_host = {.size = sizeof(struct HdHost),
     .open = listen_for_progress,
     .start = start,
     .stop = stop,
+    .tick = write_failing,
+    .config_changed = write_failing,
     .fill_report = fill_report,
     .host_joined = host_joined};

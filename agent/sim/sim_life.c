@@ -69,11 +69,16 @@ static gboolean is_urgent(const SimVm *vm)
     return FALSE;
 }
 
-/* As is_leaving() of ra_migrate.c: no hook may keep a VM on a host that shuts down, whoever migrates it. */
-static gboolean is_on_leaving_host(const Sim *sim, guint vm)
+/* As ra_hook_host_is_urgent(). The grade is the one that the host's own hactld knows. */
+static gboolean is_on_urgent_host(const Sim *sim, guint vm)
 {
     guint node = sim_host_where(sim, vm);
-    return node != SIM_NOBODY && sim->nodes[node].leaving_s;
+    if (node == SIM_NOBODY)
+        return FALSE;
+    const HaCore *core = sim_daemon_core(sim, node);
+    const HaConfig *config = core ? ha_core_view(core)->config : NULL;
+    const HaConfigNode *known = config ? ha_config_find_node(config, sim_node_name(sim, node)) : NULL;
+    return sim->nodes[node].leaving_s || (known && known->grade == HA_GRADE_FAILING);
 }
 
 const char *sim_life_refusal(const Sim *sim, guint vm)
@@ -81,7 +86,7 @@ const char *sim_life_refusal(const Sim *sim, guint vm)
     const SimVm *self = &sim->vms[vm];
     if (self->life.disk_job)
         return HA_GROUND_BUSY_REASON SIM_LIFE_DISK_JOB;
-    if (!self->life.vetoed || is_urgent(self) || is_on_leaving_host(sim, vm))
+    if (!self->life.vetoed || is_urgent(self) || is_on_urgent_host(sim, vm))
         return NULL;
     return sim->plant == SIM_PLANT_VAGUE ? "the migration did not begin" : SIM_LIFE_HOOK;
 }

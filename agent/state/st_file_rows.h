@@ -43,6 +43,7 @@ ROW(ST_LOGINS, ST_RUN, "logins-rejected", "hactld, hactl", "hactld", "until the 
 ROW(ST_CANCEL, ST_RUN, "cancel", "hactld", "agent", "one migration")
 ROW(ST_OFF, ST_RUN, "off", "hactld, hactl", "agent", "one guest shutdown")
 ROW(ST_LEAVING, ST_RUN, "leaving", "hactl", "hactld, agent", "until the reboot")
+ROW(ST_FAILING, ST_RUN, "failing", "hactld", "agent", "expires unless refreshed")
 ROW(ST_POWER_OFF, ST_RUN, "power-off", "hactl, hactld", "hactl, hactld", "until the reboot")
 ROW(ST_DISK_RUNS, ST_RUN, "disks", "hactl, hactld", "hactl, hactld", "until the reboot")
 ROW(ST_JOB_RUNS, ST_RUN, "jobs", "hactl", "hactld, hactl", "one job")

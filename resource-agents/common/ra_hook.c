@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/common/ra_hook.h"
 
+#include "agent/local/io_firmware.h"
 #include "agent/local/io_notifier.h"
+#include "agent/state/st_file.h"
 #include "resource-agents/common/ra_hook_child.h"
 
 typedef struct {
@@ -73,6 +75,13 @@ static char *run_one(const Call *call, const char *path)
         return g_strdup_printf("hook %s was killed because the migration was canceled", name);
     }
     g_assert_not_reached();
+}
+
+gboolean ra_hook_host_is_urgent(const char *run_dir)
+{
+    g_autofree char *leaving = st_file_below(run_dir, ST_LEAVING), *failing = st_file_below(run_dir, ST_FAILING);
+
+    return g_file_test(leaving, G_FILE_TEST_EXISTS) || io_firmware_is_vouched(failing);
 }
 
 gboolean ra_hook_any(const char *dir)

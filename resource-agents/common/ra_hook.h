@@ -25,6 +25,10 @@ typedef struct {
     gconstpointer data;
 } RaHook;
 
+/** ra_hook_host_is_urgent - is this host shutting down, or is its hardware failing? Then every migration from it is
+ * urgent, whoever begins it. @run_dir: stands for /run/hactl. */
+gboolean ra_hook_host_is_urgent(const char *run_dir);
+
 /** ra_hook_any - is there any that can be run? */
 gboolean ra_hook_any(const char *dir);
 

@@ -158,14 +158,6 @@ static gboolean is_unwanted(gconstpointer env)
     return g_atomic_int_get(&stop_asked) || is_cancelled(env);
 }
 
-/* Pacemaker moves VMs off a host that is being shut down also when no hactld is there to ask it to. */
-static gboolean is_leaving(const RaEnv *env)
-{
-    g_autofree char *path = ra_env_path(env, ST_LEAVING);
-
-    return g_file_test(path, G_FILE_TEST_EXISTS);
-}
-
 static RaHook hook_for(const RaEnv *env, const char *uuid, gboolean urgent)
 {
     return (RaHook){
@@ -175,7 +167,7 @@ static RaHook hook_for(const RaEnv *env, const char *uuid, gboolean urgent)
         .from = env->node ? env->node : "",
         .to = env->migrate_target,
         .side = "source",
-        .urgent = urgent || is_leaving(env),
+        .urgent = urgent || ra_hook_host_is_urgent(env->run_dir),
         .each_ms = (gint)env->hook_ms,
     };
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A constraint, a hook or a backup holds up a migration. hactl names the obstacle, and goes on by itself when it has gone.
-#   obstacles.sh [constraint|hook|balance|busy]...
+#   obstacles.sh [constraint|hook|failing|balance|busy]...
 source "$(dirname "$0")/../common/lib.sh"
 # shellcheck source=tests/lab/cases/common/hook_lib.sh
 source "$(dirname "$0")/../common/hook_lib.sh"
@@ -62,6 +62,18 @@ part_hook() {
     say "a drain and a return go on when a hook no longer refuses"
 }
 
+part_failing() {
+    veto node3
+    on "$ADMIN" cibadmin --create --scope constraints --xml-text "<rsc_location id='test-db' rsc='db' node='node3' score='-INFINITY'/>"
+    until_true 60 "the hook has refused Pacemaker's migration" told '.kind == "move-failed" and .vm == "db"'
+    expect 0 hactl alert raise node3 --severity critical
+    until_true 30 "hactld has told the resource agent" on node3 test -e /run/hactl/failing
+    until_true 120 "db has left the failing host" rests '.node != "node3"'
+    expect 0 hactl alert clear node3
+    until_true 30 "hooks can refuse again" on node3 test ! -e /run/hactl/failing
+    say "a hook keeps no VM on failing hardware, even if Pacemaker begins the migration"
+}
+
 part_balance() {
     veto node3
     hactl balance --by memory >/dev/null 2>&1 || true # how it ends is judged by the events
@@ -84,7 +96,7 @@ part_busy() {
     say "a drain waits for a backup that has only just begun"
 }
 
-(($#)) || set -- constraint hook balance busy
+(($#)) || set -- constraint hook failing balance busy
 for part; do
     begin node3
     "part_$part"

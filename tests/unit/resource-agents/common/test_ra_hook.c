@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <string.h>
+#include <utime.h>
 
 #include <cmocka.h>
 
@@ -199,6 +200,27 @@ static void a_cancelled_move_waits_for_nobody(void **state G_GNUC_UNUSED)
     assert_true(g_get_monotonic_time() - begin_us < 20 * G_USEC_PER_SEC);
 }
 
+/* A shutdown lasts until the reboot. Failing hardware counts only while hactld keeps saying so. */
+static void a_host_that_fails_or_shuts_down_is_urgent(void **state G_GNUC_UNUSED)
+{
+    static const struct {
+        const char *file;
+        gint age_s;
+        gboolean urgent;
+    } rows[] = {{"other", 0, FALSE}, {"leaving", 3600, TRUE}, {"failing", 0, TRUE}, {"failing", 3600, FALSE}};
+
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *path = g_build_filename(dir, rows[i].file, NULL);
+        time_t written = g_get_real_time() / G_USEC_PER_SEC - rows[i].age_s;
+
+        install(rows[i].file, "");
+        assert_int_equal(utime(path, &(struct utimbuf){written, written}), 0);
+        if (ra_hook_host_is_urgent(dir) != rows[i].urgent)
+            fail_msg("row %zu", i);
+        assert_int_equal(g_remove(path), 0);
+    }
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int main(void)
@@ -213,6 +235,7 @@ int main(void)
         TEST(who_cannot_be_run_is_passed_over),
         TEST(in_a_hurry_all_are_run),
         TEST(a_cancelled_move_waits_for_nobody),
+        TEST(a_host_that_fails_or_shuts_down_is_urgent),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
