@@ -168,7 +168,7 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
     const char *source = ha_move_source(pass->core->view, vm);
     gboolean waits = ha_move_state(pass->core->view, vm) == HA_MOVE_PINNED;
     const char *hang = vm->pin ? storage_ends(pass->core, vm, source) : NULL;
-    if (!hang && ha_move_is_marked(vm))
+    if (!hang && vm->pin)
         hang = ha_queue_ends_move(pass->core->view, vm);
     if (!hang && vm->pin && stop_ends(vm) && g_strcmp0(source, vm->pin) != 0)
         hang = HA_GUEST_OFF_REQUESTED;

@@ -165,17 +165,20 @@ gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node)
 static gboolean returns_alone(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = vm->pin_reason == HA_REASON_RETURN ? ha_plan_bound(view, vm->name) : NULL;
+    const char *from = group ? ha_move_source(view, vm) : NULL;
 
-    for (guint i = 0; group && i < view->config->vms->len; i++) {
+    if (!from || g_str_equal(from, vm->pin))
+        return FALSE;
+    for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *other = view->config->vms->pdata[i];
         if (!other->pin && other->wanted_running && ha_plan_bound(view, other->name) == group &&
-            g_strcmp0(ha_view_where(view, other->name).node, vm->mark.from) == 0)
+            g_strcmp0(ha_view_where(view, other->name).node, from) == 0)
             return TRUE;
     }
     return FALSE;
 }
 
-const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
+static const char *ends_marked(const HaView *view, const HaConfigVm *vm)
 {
     const HaConfigNode *from = ha_config_find_node(view->config, vm->mark.from);
     gint64 deadline_s = from && vm->pin_reason == HA_REASON_DRAIN ? ha_node_wish(from)->deadline_s : 0;
@@ -188,9 +191,14 @@ const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
     const HaConfigNode *to = ha_config_find_node(view->config, vm->pin);
     if (to && to->wish.kind == HA_WISH_DRAIN && !ha_mover_ends_soon(view, vm))
         return "the target host is being drained";
-    if (returns_alone(view, vm))
-        return "a VM that it has to stay together with could not migrate";
     return ha_mover_is_supported(view) ? NULL : "a host with an older version of hactl has joined";
+}
+
+const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
+{
+    const char *why = ha_move_is_marked(vm) ? ends_marked(view, vm) : NULL;
+
+    return !why && returns_alone(view, vm) ? "a VM that it has to stay together with could not migrate" : why;
 }
 
 static void keep_support(HaCore *core, GPtrArray *effects)

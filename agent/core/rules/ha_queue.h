@@ -30,8 +30,8 @@ HaMoveWait ha_queue_wait(const HaCore *core, const HaConfigVm *vm);
 /** ha_queue_is_full - has the drain or return of @node enough moves in the queue to keep its slots busy? */
 gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node);
 
-/** ha_queue_ends_move - Returns: static; why the leader cancels the marked move of @vm; or NULL.
- */
+/** ha_queue_ends_move - Returns: static; why the leader cancels the move of @vm; or NULL. @vm: pinned or marked.
+ * Of the moves that Pacemaker runs, it only ends a return that would split a group. */
 const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm);
 
 #endif
