@@ -143,6 +143,15 @@ static gboolean is_old(const HaMemory *memory, const Entry *entry, gint64 now_s)
     return ABS(now_s - entry->last_s) >= HA_ATTEMPTS_KEPT_S + delay_ms(memory, entry) / 1000;
 }
 
+/* The planner returns to the target whose last failure is the oldest (ha_plan_setback.h). */
+static void put_last(GPtrArray *tried, const char *node)
+{
+    guint index;
+    if (g_ptr_array_find_with_equal_func(tried, node, g_str_equal, &index))
+        g_ptr_array_remove_index(tried, index);
+    g_ptr_array_add(tried, g_strdup(node));
+}
+
 static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
 {
     const Entry *earlier = ha_sorted_find(memory->entries, note->vm);
@@ -163,8 +172,8 @@ static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
     attempts->last_error = g_strdup(note->text);
     g_free(entry->from);
     entry->from = g_strdup(note->from);
-    if (note->to && !ha_strings_find(attempts->tried, note->to))
-        g_ptr_array_add(attempts->tried, g_strdup(note->to));
+    if (note->to)
+        put_last(attempts->tried, note->to);
 }
 
 static void learn_pause(HaMemory *memory, const HaNote *note, gint64 now_ms)

@@ -358,8 +358,8 @@ void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
         answer(sim, vm, from, 50, "its disk I/O is hanging");
     else if (sim->vms[vm].job && (sim->vms[vm].job_to != to || sim->vms[vm].job_mover))
         sim->vms[vm].job_agent = TRUE; /* the agent attaches to the migration that is under way */
-    else if (sim_life_refusal(sim, vm))
-        answer(sim, vm, from, 200, sim_life_refusal(sim, vm));
+    else if (sim_life_refusal(sim, vm, to))
+        answer(sim, vm, from, 200, sim_life_refusal(sim, vm, to));
     else if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         answer(sim, vm, from, 300, "not enough memory on the target");
     else
@@ -377,8 +377,8 @@ const char *sim_host_move(Sim *sim, guint vm, guint from, guint to)
         return "libvirt on one of the hosts can't be reached";
     if (is_known_to_hang(sim, vm, from))
         return "its disk I/O is hanging";
-    if (sim_life_refusal(sim, vm))
-        return sim_life_refusal(sim, vm);
+    if (sim_life_refusal(sim, vm, to))
+        return sim_life_refusal(sim, vm, to);
     if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         return "not enough memory on the target";
     begin_job(sim, vm, from, to);

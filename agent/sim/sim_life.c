@@ -43,6 +43,14 @@ void sim_life_hook(Sim *sim, guint vm, gboolean refuses)
     self->life.vetoed = refuses;
 }
 
+void sim_life_hook_to(Sim *sim, guint vm, guint node, gboolean refuses)
+{
+    SimVm *self = &sim->vms[vm];
+    sim_tell(sim, "a hook %s the migrations of %s to %s", refuses ? "refuses" : "no longer refuses", self->name,
+        sim_node_name(sim, node));
+    self->life.vetoed_to = refuses ? self->life.vetoed_to | 1U << node : self->life.vetoed_to & ~(1U << node);
+}
+
 gboolean sim_life_disk_job(Sim *sim, guint vm, gboolean runs)
 {
     SimVm *self = &sim->vms[vm];
@@ -81,12 +89,13 @@ static gboolean is_on_urgent_host(const Sim *sim, guint vm)
     return sim->nodes[node].leaving_s || (known && known->grade == HA_GRADE_FAILING);
 }
 
-const char *sim_life_refusal(const Sim *sim, guint vm)
+const char *sim_life_refusal(const Sim *sim, guint vm, guint to)
 {
     const SimVm *self = &sim->vms[vm];
     if (self->life.disk_job)
         return HA_GROUND_BUSY_REASON SIM_LIFE_DISK_JOB;
-    if (!self->life.vetoed || is_urgent(self) || is_on_urgent_host(sim, vm))
+    gboolean vetoed = self->life.vetoed || self->life.vetoed_to & 1U << to;
+    if (!vetoed || is_urgent(self) || is_on_urgent_host(sim, vm))
         return NULL;
     return sim->plant == SIM_PLANT_VAGUE ? "the migration did not begin" : SIM_LIFE_HOOK;
 }

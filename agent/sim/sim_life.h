@@ -28,6 +28,8 @@ const char *sim_life_phase_word(SimPhase phase);
 
 /** sim_life_hook - from now on a hook refuses the migrations of @vm that are not urgent, or no longer does. */
 void sim_life_hook(Sim *sim, guint vm, gboolean refuses);
+/** sim_life_hook_to - the same for its migrations to @node only. */
+void sim_life_hook_to(Sim *sim, guint vm, guint node, gboolean refuses);
 /** sim_life_locate - an admin gives @vm a location constraint on @node. @score: 0 removes it; SIM_INFINITY at most. */
 void sim_life_locate(Sim *sim, guint vm, guint node, gint score);
 /** sim_life_location - Returns: the score of that constraint, 0 if there is none. */
@@ -42,7 +44,7 @@ HaRequest *sim_life_edit(Sim *sim, guint vm);
 /* ---- for the fakes ---- */
 
 /** sim_life_refusal - why the resource agent does not begin a migration of @vm. Returns: static, nullable. */
-const char *sim_life_refusal(const Sim *sim, guint vm);
+const char *sim_life_refusal(const Sim *sim, guint vm, guint to);
 /** sim_life_report - add the disk jobs and the ended guests of @node. */
 void sim_life_report(const Sim *sim, guint node, HaReport *report);
 /** sim_life_picture - add the location constraints of @vm, as io_cib_location.c decodes them. */

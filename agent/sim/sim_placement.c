@@ -95,6 +95,8 @@ static gboolean is_allowed(const Layout *layout, guint index, guint to, guint de
     const HaGroup *policy = vm->group->policy;
     if (!(layout->open & (1U << to)) || sim_schedule_barred(sim, vm, to) || sim_pool_lost(sim, to, index))
         return FALSE;
+    if ((vm->life.vetoed_to & (1U << to)) && !(despite & SIM_DESPITE_HOOKS))
+        return FALSE;
     if (policy->only_on->len && policy->only_on_strength == HA_RULE_HARD &&
         !ha_strings_find(policy->only_on, sim_node_name(sim, to)))
         return FALSE;

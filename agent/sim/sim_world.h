@@ -223,6 +223,7 @@ typedef struct {
 /* The ordinary events of one VM: sim_life.c */
 typedef struct {
     gboolean vetoed;               /* a hook refuses its migrations */
+    guint vetoed_to;               /* bit mask: a hook refuses only those to these hosts */
     gboolean disk_job;             /* a block job runs */
     gint64 disk_job_seen_ms;       /* its host reports that job from then on */
     gint locations[SIM_NODES_MAX]; /* the scores of an admin's constraints; 0 none */

@@ -84,19 +84,16 @@ static void block_nowhere(const Builder *builder, HaPlanMove *move)
     }
 }
 
-/* A node that failed once is passed over while there is another; when all failed, they are all candidates again. */
+/* A node that failed once is passed over while there is another; when all failed, they take turns. */
 static const char *pick(const Builder *builder, HaPlanMove *move, HaPromises *promises)
 {
-    const GPtrArray *tried = builder->tried ? g_hash_table_lookup(builder->tried, move->vm) : NULL;
-    GPtrArray *candidates;
-    const char *node = ha_place_pick(builder->view, move->vm, promises, tried, &candidates);
-    if (!node && tried) {
-        g_ptr_array_unref(candidates);
-        node = ha_place_pick(builder->view, move->vm, promises, NULL, &candidates);
+    for (guint forgiven = 0;; forgiven++) {
+        g_autoptr(GPtrArray) avoided = ha_plan_setback_avoided(builder->tried, move->vm, forgiven);
+        g_ptr_array_unref(move->candidates);
+        const char *node = ha_place_pick(builder->view, move->vm, promises, avoided, &move->candidates);
+        if (node || !avoided->len)
+            return node;
     }
-    g_ptr_array_unref(move->candidates);
-    move->candidates = candidates;
-    return node;
 }
 
 /* Only a live move must find a processor like the last one, and a way for the guest's memory. */

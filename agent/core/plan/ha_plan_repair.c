@@ -5,7 +5,6 @@
 #include "agent/core/model/ha_violation.h"
 #include "agent/core/plan/ha_plan_setback.h"
 #include "agent/core/util/ha_block_words.h"
-#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     const HaView *view;
@@ -13,6 +12,7 @@ typedef struct {
     const HaGroup *group;
     GHashTable *tried; /* nullable */
     GArray *members;   /* HaViolationMember */
+    guint forgiven;    /* as in ha_plan_setback_avoided() */
 } Repair;
 
 static const HaViolationMember *member_at(const Repair *repair, guint index)
@@ -20,9 +20,20 @@ static const HaViolationMember *member_at(const Repair *repair, guint index)
     return &g_array_index(repair->members, HaViolationMember, index);
 }
 
-static const GPtrArray *tried_by(const Repair *repair, const char *vm)
+/* Returns: (transfer container). */
+static GPtrArray *avoided_by(const Repair *repair, const char *vm)
 {
-    return repair->tried ? g_hash_table_lookup(repair->tried, vm) : NULL;
+    return ha_plan_setback_avoided(repair->tried, vm, repair->forgiven);
+}
+
+static gboolean avoids_any(const Repair *repair)
+{
+    for (guint i = 0; i < repair->members->len; i++) {
+        g_autoptr(GPtrArray) avoided = avoided_by(repair, member_at(repair, i)->vm->name);
+        if (avoided->len)
+            return TRUE;
+    }
+    return FALSE;
 }
 
 static gboolean add_move(const Repair *repair, HaPlan *plan, guint index, const char *to)
@@ -51,9 +62,8 @@ static HaPlan *separate(const Repair *repair, guint index)
 {
     const HaConfig *config = repair->view->config;
     const HaViolationMember *member = member_at(repair, index);
-    const GPtrArray *tried = tried_by(repair, member->vm->name);
     g_autofree char *violation = ha_violation_of(config, repair->group, repair->members, index);
-    g_autoptr(GPtrArray) excluded = g_ptr_array_new();
+    g_autoptr(GPtrArray) excluded = avoided_by(repair, member->vm->name);
     g_autoptr(HaPromises) promises = ha_promises_new();
     g_autoptr(HaPlan) plan = ha_plan_new(NULL);
 
@@ -61,8 +71,7 @@ static HaPlan *separate(const Repair *repair, guint index)
         return NULL;
     for (guint i = 0; i < config->nodes->len; i++) {
         char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
-        if ((ha_group_apart_by_site(repair->group) && ha_site_same(config, node, member->node)) ||
-            (tried && ha_strings_find(tried, node)))
+        if (ha_group_apart_by_site(repair->group) && ha_site_same(config, node, member->node))
             g_ptr_array_add(excluded, node);
     }
     ha_promises_obey(promises, repair->view);
@@ -83,7 +92,8 @@ static HaPlan *gather(const Repair *repair, guint node_index)
         const char *vm = member_at(repair, i)->vm->name;
         if (g_str_equal(member_at(repair, i)->node, to))
             continue;
-        if (ha_place_check(repair->view, vm, to, promises, tried_by(repair, vm), NULL) != HA_BLOCK_NONE ||
+        g_autoptr(GPtrArray) avoided = avoided_by(repair, vm);
+        if (ha_place_check(repair->view, vm, to, promises, avoided, NULL) != HA_BLOCK_NONE ||
             !add_move(repair, plan, i, to))
             return NULL;
         ha_promises_add(promises, to, ha_view_vm_mem_mib(repair->view, vm));
@@ -125,10 +135,11 @@ HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaGroup
     if (violation == NULL)
         return NULL;
     g_autoptr(GArray) members = ha_violation_members(view, group);
-    Repair repair = {view, limits, group, tried, members};
-    HaPlan *plan = cheapest(&repair);
-    repair.tried = NULL;
-    return plan ? plan : cheapest(&repair);
+    for (Repair repair = {view, limits, group, tried, members, 0};; repair.forgiven++) {
+        HaPlan *plan = cheapest(&repair);
+        if (plan || !avoids_any(&repair))
+            return plan;
+    }
 }
 
 /* ---- what prevents a repair ---- */

@@ -8,6 +8,16 @@ HaSetback ha_plan_setback(const HaLimits *limits, const char *vm)
     return limits->setback ? limits->setback(limits->setback_data, vm) : (HaSetback){0};
 }
 
+GPtrArray *ha_plan_setback_avoided(GHashTable *tried, const char *vm, guint forgiven)
+{
+    const GPtrArray *failed = tried ? g_hash_table_lookup(tried, vm) : NULL;
+    GPtrArray *avoided = g_ptr_array_new();
+
+    for (guint i = forgiven; failed && i < failed->len; i++)
+        g_ptr_array_add(avoided, failed->pdata[i]);
+    return avoided;
+}
+
 static gboolean is_held(const HaLimits *limits, const HaPlanMove *move)
 {
     return (move->block != HA_BLOCK_NONE && move->block != HA_BLOCK_NO_TARGET) ||

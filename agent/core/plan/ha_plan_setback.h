@@ -13,6 +13,14 @@
 HaSetback ha_plan_setback(const HaLimits *limits, const char *vm);
 
 /**
+ * ha_plan_setback_avoided - the targets to pass over for @vm. A caller that finds no other target asks again with
+ * @forgiven one higher, so that the retries take turns among the targets that have failed.
+ * @tried: nullable, vm -> GPtrArray of the targets that failed, in the order of their last failures.
+ * Returns: (transfer container) char*: these, without the first @forgiven. May be empty.
+ */
+GPtrArray *ha_plan_setback_avoided(GHashTable *tried, const char *vm, guint forgiven);
+
+/**
  * ha_plan_setback_yield - set `yields` in the moves of @plan that cannot begin now: the VM waits for a retry, or it has
  * to stay together with a VM that waits or cannot migrate.
  * Returns: TRUE if one of them has a target while another move lacks one.

@@ -14,6 +14,12 @@ static gboolean do_hook(SimVerbs *verbs, const Args *args)
     return TRUE;
 }
 
+static gboolean do_hook_to(SimVerbs *verbs, const Args *args)
+{
+    sim_life_hook_to(verbs->sim, args->vm, args->nodes[0], args->on);
+    return TRUE;
+}
+
 static gboolean do_location(SimVerbs *verbs, const Args *args)
 {
     if (verbs->started)
@@ -106,6 +112,7 @@ static gboolean do_progress(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
 
 const SimVerb sim_verbs_life[] = {
     {"hook", "VM refuses|agrees", "have a hook refuse the VM's migrations, or allow them again", do_hook},
+    {"hook-to", "VM NODE refuses|agrees", "like hook, but only for migrations to NODE", do_hook_to},
     {"location", "VM NODE SCORE", "set an admin's location constraint; 1000000 is INFINITY, and 0 removes it",
         do_location},
     {"disk-job", "VM begins|ends", "begin or end a block job, which prevents the VM's migration", do_disk_job},
