@@ -89,8 +89,9 @@ static CliTrackState judge_return(CliTrack *track, const Hactl__View *view)
     return track->cancelled_by ? CLI_TRACK_CANCELLED : track->seen ? CLI_TRACK_PARTIAL : CLI_TRACK_RUNNING;
 }
 
-static CliTrackState judge_undrain(const CliTrack *track, const Hactl__View *view)
+static CliTrackState judge_undrain(CliTrack *track, const Hactl__View *view)
 {
+    track->seen |= track->drain == HA_DRAIN_NONE && !track->standby; /* a move may take a minute to be withdrawn */
     gboolean open =
         track->drain != HA_DRAIN_NONE || track->standby || drain_moves_left(track, view) || parked_left(track, view);
     return !open ? CLI_TRACK_DONE : track->cancelled_by ? CLI_TRACK_CANCELLED : CLI_TRACK_RUNNING;
@@ -174,6 +175,8 @@ static CliTrackState judge(CliTrack *track, const Hactl__View *view, gint64 now_
 static gboolean is_final(const CliTrack *track, CliTrackState end, const Hactl__View *view)
 {
     if (end != CLI_TRACK_DONE || track->copies)
+        return FALSE;
+    if (cli_track_count(track, CLI_MOVE_DOWN) > 0) /* Pacemaker can know of a start before the target reports it */
         return FALSE;
     gboolean pinned = track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_BALANCE;
     for (guint i = 0; pinned && i < track->moves->len; i++) {

@@ -83,8 +83,9 @@ static CliMoveState classify(const CliTrack *track, const CliTrackMove *move, co
 {
     if (!vm)
         return CLI_MOVE_GONE;
+    /* With a target, the drain has shut it down only to start it there. */
     if (track->kind == CLI_TRACK_DRAIN && g_strcmp0(vm->parked, track->subject) == 0)
-        return vm->state == HA_VM_ABSENT ? CLI_MOVE_PARKED : CLI_MOVE_WAITING;
+        return vm->state == HA_VM_ABSENT && !vm->move_to ? CLI_MOVE_PARKED : CLI_MOVE_WAITING;
     if (is_leaving(track, move, vm))
         return awaits_slot(track, move, vm) ? CLI_MOVE_WAITING : CLI_MOVE_MOVING;
     if (has_arrived(track, move, vm))

@@ -76,7 +76,7 @@ void cli_track_tell_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewV
         move->told = TRUE;
         break;
     case CLI_MOVE_DOWN:
-        if (vm && vm->restarting)
+        if (vm && (vm->restarting || (move->mode == HA_MOVE_RESTART && move->to && !vm->failure && !vm->attempts)))
             cli_track_tell(track, CLI_PLAIN, TRUE, g_strdup_printf("%s is being restarted", move->vm));
         else
             cli_track_tell(

@@ -364,6 +364,32 @@ static void a_vm_that_the_drain_shuts_down_is_told(void **state)
     assert_true(told(job, "vm6 was shut down; 'hactl undrain node3' starts it again"));
 }
 
+/* The CIB drops the request to shut down a moment before it has the pin. */
+static void a_planned_restart_is_neither_a_shutdown_nor_a_failure(void **state)
+{
+    g_autoptr(CliFixture) f = cli_fixture_cluster();
+    Hactl__ViewVm *vm = f->view.vms[4];
+    f->view.nodes[2]->drain = HA_DRAIN_MOVING;
+    cli_fixture_move(f, "vm5", "node3", "node1")->mode = HA_MOVE_RESTART;
+    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, &f->plan, 1000);
+    cli_track_update(job, &f->view, 1500);
+    vm->state = HA_VM_ABSENT;
+    vm->parked = (char *)"node3";
+    vm->move_to = (char *)"node1";
+    cli_track_update(job, &f->view, 2000);
+    assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_WAITING);
+    vm->parked = vm->move_to = NULL;
+    cli_track_update(job, &f->view, 2500);
+    assert_true(told(job, "vm5 is being restarted"));
+    vm->node = f->view.vms[5]->node = NULL;
+    f->view.vms[5]->state = HA_VM_ABSENT;
+    f->view.vms[5]->wanted_running = FALSE;
+    f->view.nodes[2]->drain = HA_DRAIN_DONE;
+    cli_track_update(job, &f->view, 3000);
+    assert_int_equal(job->candidate, CLI_TRACK_DONE);
+    assert_int_equal(job->state, CLI_TRACK_RUNNING);
+}
+
 /* The undrain is over when they have been told to start. */
 static void an_undrain_waits_for_those_that_were_shut_down(void **state)
 {
@@ -454,6 +480,21 @@ static void an_undrain_waits_for_what_it_cancels(void **state)
     assert_int_equal(job->state, CLI_TRACK_DONE);
 }
 
+static void an_undrain_outlasts_a_move_that_pacemaker_never_begins(void **state)
+{
+    g_autoptr(CliFixture) f = cli_fixture_cluster();
+    cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 0);
+    f->view.vms[4]->move = HA_MOVE_PINNED;
+    f->view.vms[4]->state = HA_VM_RUNNING;
+    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_UNDRAIN, "node3", NULL, NULL, 1000);
+    for (gint64 ms = 1000; ms < 60000; ms += 500)
+        cli_track_update(job, &f->view, ms);
+    assert_int_equal(job->state, CLI_TRACK_RUNNING);
+    land(f->view.vms[4], "node3");
+    cli_track_update(job, &f->view, 60000);
+    assert_int_equal(job->state, CLI_TRACK_DONE);
+}
+
 static void a_migration_lands_or_fails(void **state)
 {
     for (guint fails = 0; fails < 2; fails++) {
@@ -528,6 +569,8 @@ int main(void)
         cmocka_unit_test(a_return_keeps_the_plans_reason),
         cmocka_unit_test(a_return_of_nothing_is_done),
         cmocka_unit_test(an_undrain_waits_for_what_it_cancels),
+        cmocka_unit_test(an_undrain_outlasts_a_move_that_pacemaker_never_begins),
+        cmocka_unit_test(a_planned_restart_is_neither_a_shutdown_nor_a_failure),
         cmocka_unit_test(a_migration_lands_or_fails),
         cmocka_unit_test(ends_from_outside),
         cmocka_unit_test(a_drain_waits_for_a_vm_that_pacemaker_is_starting),
