@@ -275,6 +275,14 @@ void ha_memory_expire(HaMemory *memory, const HaView *view)
     }
 }
 
+/* A constraint has led the VM astray, and then back to the host that it failed to leave. That is no success: without
+ * its attempts, the drain would repeat all this at once and for ever. */
+static gboolean is_brought_back(const HaMemory *memory, const HaNote *landed)
+{
+    const Entry *entry = ha_sorted_find(memory->entries, landed->vm);
+    return entry && landed->reason == HA_REASON_ADMIN && entry->from && g_strcmp0(entry->from, landed->to) == 0;
+}
+
 static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
 {
     switch (note->kind) {
@@ -288,6 +296,9 @@ static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
             learn_pause(memory, note, now_ms);
         break;
     case HA_NOTE_MOVE_LANDED:
+        if (note->vm && !is_brought_back(memory, note))
+            ha_memory_forget(memory, note->vm);
+        break;
     case HA_NOTE_VM_REMOVED:
         if (note->vm)
             ha_memory_forget(memory, note->vm);

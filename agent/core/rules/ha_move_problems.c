@@ -11,6 +11,7 @@
 #include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/util/ha_block_words.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #define KEPT_SETTLED_S 3 /* a host can hear of a move's end a moment before it sees that the pin is gone */
 
@@ -169,6 +170,18 @@ static void add_unrepaired(const HaCore *core, const HaGroup *group, GPtrArray *
     }
 }
 
+/* The cluster's maintenance mode is a problem of its own. */
+static void add_unmanaged(const HaView *view, const HaConfigVm *vm, GPtrArray *findings)
+{
+    if (vm->managed || view->config->maintenance || ha_move_state(view, vm) != HA_MOVE_LANDING)
+        return;
+    g_autofree char *id = ha_vm_name_id(vm->name);
+    ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name,
+        ha_remedy("run `crm_resource --resource %s --meta --set-parameter %s --parameter-value %s`", id,
+            vm->maintenance ? "maintenance" : "is-managed", vm->maintenance ? "false" : "true"),
+        "has arrived on %s, but its migration cannot finish while Pacemaker is not managing the VM", vm->pin);
+}
+
 void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
 {
     const HaConfig *config = core->view->config;
@@ -178,6 +191,7 @@ void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
         const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
         add_overdue(core, vm, findings);
         add_busy(core->view, vm, findings);
+        add_unmanaged(core->view, vm, findings);
         if (vm->kept_on)
             add_kept(core, vm, findings);
         if (attempts && awaits_retry(core, vm, attempts))

@@ -122,6 +122,20 @@ static void a_migration_that_ends_the_vm_is_not_retried(void **state)
     bench_free(&bench);
 }
 
+static void a_vm_that_pacemaker_brings_back_keeps_its_failed_attempts(void **state)
+{
+    Bench bench = bench_alone();
+    HaNote *back = ha_note_new(HA_NOTE_MOVE_LANDED);
+
+    back->vm = g_strdup("vm1");
+    back->from = g_strdup("node3");
+    back->to = g_strdup("node1");
+    fail_move(&bench, HA_REASON_DRAIN, VETO);
+    hear(&bench, back);
+    assert_int_equal(ha_core_move(bench.core, "vm1").attempts, 1);
+    bench_free(&bench);
+}
+
 static void a_deadline_that_has_passed_is_a_problem(void **state)
 {
     Bench bench = bench_alone();
@@ -129,6 +143,23 @@ static void a_deadline_that_has_passed_is_a_problem(void **state)
     drain(&bench, "node1")->deadline_s = bench.now_ms / 1000 - 1;
     give_config(&bench);
     assert_problem(&bench, "move-blocked", "deadline");
+    bench_free(&bench);
+}
+
+static void a_vm_that_has_arrived_unmanaged_is_a_problem(void **state)
+{
+    Bench bench = bench_alone();
+    HaConfigVm *vm = fixture_vm(bench.world, "vm1");
+
+    vm->pin = g_strdup("node2");
+    vm->mark = (HaMark){1, g_strdup("node1"), g_strdup("node2")};
+    vm->managed = FALSE;
+    fixture_silent(bench.world, "node1", "vm1");
+    fixture_says(bench.world, "node2", "vm1", HA_VM_RUNNING, vm->mem_mib);
+    give_report(&bench, "node1");
+    give_report(&bench, "node2");
+    give_config(&bench);
+    assert_problem(&bench, "move-blocked", "not managing");
     bench_free(&bench);
 }
 
@@ -221,7 +252,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_partial_drain_names_its_retry_and_keeps_the_time),
         cmocka_unit_test(a_migration_that_ends_the_vm_is_not_retried),
+        cmocka_unit_test(a_vm_that_pacemaker_brings_back_keeps_its_failed_attempts),
         cmocka_unit_test(a_deadline_that_has_passed_is_a_problem),
+        cmocka_unit_test(a_vm_that_has_arrived_unmanaged_is_a_problem),
         cmocka_unit_test(a_failed_balancing_move_is_a_problem),
         cmocka_unit_test(a_pin_that_has_to_stay_names_its_constraint),
         cmocka_unit_test(a_drain_of_the_target_waits_only_for_a_copy_near_its_end),
