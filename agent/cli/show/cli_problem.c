@@ -252,7 +252,11 @@ static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPt
         ha_finding_add(problems, "node-maintenance", HA_FINDING_WARNING, node->node,
             ha_remedy("run `crm_attribute --node {} --name maintenance --delete` to end maintenance mode"),
             "in maintenance mode: Pacemaker is not managing the host");
-    if (node->drain == HA_DRAIN_PARTIAL)
+    if (node->drain == HA_DRAIN_PARTIAL && !node->n_vms && !node->evacuating)
+        ha_finding_add(problems, "drain-partial", HA_FINDING_WARNING, node->node,
+            ha_remedy("run `hactl drain {} --dry-run` to see what blocks the drain"),
+            "the drain is partial: the host runs no VMs, but cannot be put in standby");
+    else if (node->drain == HA_DRAIN_PARTIAL)
         ha_finding_add(problems, "drain-partial", HA_FINDING_WARNING, node->node,
             ha_remedy("run `hactl drain {} --dry-run` to see what blocks the drain"),
             "the %s is partial: %u VM%s cannot be migrated", node->evacuating ? "evacuation" : "drain", node->n_vms,

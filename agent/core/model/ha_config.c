@@ -77,6 +77,22 @@ const HaConfigTie *ha_config_find_tie(const GPtrArray *ties, const char *node, g
     return NULL;
 }
 
+static void coupling_free(HaConfigCoupling *coupling)
+{
+    g_free(coupling->constraint);
+    g_free(coupling->other);
+    g_free(coupling->node);
+    g_free(coupling);
+}
+
+HaConfigCoupling *ha_config_vm_couple(HaConfigVm *vm, HaCouplingKind kind, const char *constraint, const char *other)
+{
+    HaConfigCoupling *coupling = g_new(HaConfigCoupling, 1);
+    *coupling = (HaConfigCoupling){.kind = kind, .constraint = g_strdup(constraint), .other = g_strdup(other)};
+    g_ptr_array_add(vm->couplings, coupling);
+    return coupling;
+}
+
 HaConfigVm *ha_config_vm_new(const char *name)
 {
     HaConfigVm *vm = g_new0(HaConfigVm, 1);
@@ -85,6 +101,7 @@ HaConfigVm *ha_config_vm_new(const char *name)
     vm->banned = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_tie_free);
     vm->tied = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_tie_free);
     vm->scored = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_tie_free);
+    vm->couplings = g_ptr_array_new_with_free_func((GDestroyNotify)coupling_free);
     vm->threshold = HA_FAILURES_MAX;
     return vm;
 }
@@ -113,6 +130,7 @@ void ha_config_vm_free(HaConfigVm *vm)
     g_ptr_array_unref(vm->banned);
     g_ptr_array_unref(vm->tied);
     g_ptr_array_unref(vm->scored);
+    g_ptr_array_unref(vm->couplings);
     g_free(vm);
 }
 

@@ -131,6 +131,21 @@ typedef struct {
     gint score;             /* in HaConfigVm.scored; otherwise 0 */
 } HaConfigTie;
 
+typedef enum {
+    HA_COUPLING_WITH,   /* the VM must run on the same host as another VM */
+    HA_COUPLING_APART,  /* the VM must run on a different host than another VM */
+    HA_COUPLING_AFTER,  /* the VM is restarted whenever another resource, which cannot migrate live, changes its host */
+    HA_COUPLING_ON_TOP, /* likewise, and the two must run on the same host */
+} HaCouplingKind;
+
+/* What an administrator's mandatory colocation or order constraint says about a VM (ha_coupling.h). */
+typedef struct {
+    HaCouplingKind kind;
+    char *constraint; /* its id */
+    char *other;      /* the other VM's name, or the other resource's id */
+    char *node;       /* nullable: where that resource is active; not set for a VM */
+} HaConfigCoupling;
+
 typedef struct {
     char *name;       /* libvirt domain's; the primitive has its id (ha_vm_name.h) */
     char *definition; /* sha256 */
@@ -165,6 +180,7 @@ typedef struct {
     GPtrArray *banned; /* HaConfigTie*, ascending node: with the score -INFINITY */
     GPtrArray *tied;   /* HaConfigTie*, ascending node: with INFINITY */
     GPtrArray *scored; /* HaConfigTie*, ascending node: with a finite score. Those of one host add up */
+    GPtrArray *couplings; /* HaConfigCoupling* */
     guint32 threshold; /* migration-threshold: so many failures bar a node; 0: none do */
 } HaConfigVm;
 
@@ -223,6 +239,8 @@ HaConfigNode *ha_config_node_new(const char *node);
 void ha_config_node_free(HaConfigNode *node);
 HaConfigVm *ha_config_vm_new(const char *name);
 void ha_config_vm_free(HaConfigVm *vm);
+/** ha_config_vm_couple - append a coupling; the strings are copied. Returns: borrowed. */
+HaConfigCoupling *ha_config_vm_couple(HaConfigVm *vm, HaCouplingKind kind, const char *constraint, const char *other);
 HaConfigPlace *ha_config_place_new(const char *node);
 void ha_config_place_free(HaConfigPlace *place);
 HaConfigTie *ha_config_tie_new(const char *node, const char *constraint);

@@ -3,11 +3,18 @@
 
 #include <string.h>
 
+#include "agent/core/plan/ha_coupling.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/plan/ha_survive.h"
 
 /* ---- policy ---- */
+
+/* The planning engine knows only the rules of groups. */
+static gboolean is_colocated(const HaConfigVm *vm)
+{
+    return ha_coupling_find(vm, HA_COUPLING_WITH) || ha_coupling_find(vm, HA_COUPLING_APART);
+}
 
 void ha_balance_hold(HaCluster *cluster, HaBalanceBy by, GHashTable *resting)
 {
@@ -16,7 +23,7 @@ void ha_balance_hold(HaCluster *cluster, HaBalanceBy by, GHashTable *resting)
         const HaGroup *group = ha_config_group_of(cluster->view->config, vm);
         HaBalance policy = group ? group->balance : HA_BALANCE_AUTO;
         if (policy == HA_BALANCE_NEVER || (policy == HA_BALANCE_SUGGEST && by == HA_BALANCE_BY_ITSELF) ||
-            (resting && g_hash_table_contains(resting, vm->name)))
+            (resting && g_hash_table_contains(resting, vm->name)) || is_colocated(vm))
             cluster->problem->vms[i].fixed = TRUE;
     }
 }

@@ -217,6 +217,62 @@ static HaBlock check_memory(
     return HA_BLOCK_NODE_MEMORY;
 }
 
+/* Where the plan has the other VM of a colocation. Returns: borrowed, nullable. */
+static const char *partner_host(const HaView *view, const HaConfigVm *partner, const HaPromises *promises)
+{
+    const char *planned = g_hash_table_lookup(promises->coupled, partner->name);
+    return planned ? planned : ha_promises_expected_on(view, partner, ha_view_where(view, partner->name));
+}
+
+/* Pacemaker takes @partner along to @node. Returns: (transfer full) why that would fail, or NULL. */
+static char *follower_obstacle(const HaView *view, const HaConfigVm *vm, const HaConfigVm *partner, const char *node,
+    Question question, const HaPromises *promises)
+{
+    guint64 capacity;
+    if (ha_plan_movable(view, partner->name, NULL) != HA_BLOCK_NONE)
+        return g_strdup("cannot migrate live");
+    const HaNeeds *needs = ha_view_needs(view, partner->definition);
+    if (check_service(view, partner, ha_config_find_node(view->config, node), question, NULL) != HA_BLOCK_NONE ||
+        check_host(view, partner->name, ha_view_report(view, node), needs, TRUE, NULL) != HA_BLOCK_NONE)
+        return g_strdup_printf("cannot migrate to %s", node);
+    if (ha_view_vm_mem_mib(view, vm->name) + ha_view_vm_mem_mib(view, partner->name) >
+        free_mib(view, node, promises, &capacity))
+        return g_strdup_printf("does not fit on %s too", node);
+    return NULL;
+}
+
+/* Returns: (transfer full) what the colocation's other VM does that keeps @vm off @node, or NULL. */
+static char *colocation_obstacle(const HaView *view, const HaConfigVm *vm, const HaConfigCoupling *coupling,
+    const char *node, Question question, const HaPromises *promises)
+{
+    gboolean apart = coupling->kind == HA_COUPLING_APART;
+    const HaConfigVm *partner =
+        apart || coupling->kind == HA_COUPLING_WITH ? ha_config_find_vm(view->config, coupling->other) : NULL;
+    const char *there = partner ? partner_host(view, partner, promises) : NULL;
+    if (!there || g_str_equal(there, node) != apart)
+        return NULL;
+    if (!apart && g_strcmp0(there, ha_view_where(view, vm->name).node) == 0)
+        return follower_obstacle(view, vm, partner, node, question, promises);
+    return g_strdup_printf("is placed on %s", there);
+}
+
+static HaBlock check_colocations(const HaView *view, const HaConfigVm *vm, const char *node, Question question,
+    const HaPromises *promises, char **ret_detail)
+{
+    for (guint i = 0; i < vm->couplings->len; i++) {
+        const HaConfigCoupling *coupling = vm->couplings->pdata[i];
+        g_autofree char *obstacle = colocation_obstacle(view, vm, coupling, node, question, promises);
+        if (!obstacle)
+            continue;
+        g_autofree char *removal = ha_bar_removal(vm, &(HaConfigTie){.constraint = coupling->constraint});
+        set_detail(ret_detail,
+            g_strdup_printf("%s keeps it %s %s, which %s; run %s to remove the constraint", coupling->constraint,
+                coupling->kind == HA_COUPLING_WITH ? "with" : "away from", coupling->other, obstacle, removal));
+        return HA_BLOCK_NODE_BANNED;
+    }
+    return HA_BLOCK_NONE;
+}
+
 static HaBlock check(const HaView *view, const char *vm, const char *node, const HaPromises *promises,
     const GPtrArray *tried, gboolean in_service, char **ret_detail)
 {
@@ -240,6 +296,8 @@ static HaBlock check(const HaView *view, const char *vm, const char *node, const
     if (block != HA_BLOCK_NONE)
         return block;
     block = check_rules(known, node, promises, ret_detail);
+    if (block == HA_BLOCK_NONE && here)
+        block = check_colocations(view, known, node, question, promises, ret_detail);
     if (block != HA_BLOCK_NONE)
         return block;
     const HaReport *report = ha_view_report(view, node);

@@ -5,6 +5,7 @@
 
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_coupling.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
@@ -25,12 +26,6 @@ static const HaGroup *group_of(const HaView *view, const char *vm)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
     return known ? ha_config_find_group(view->config, known->group) : NULL;
-}
-
-gboolean ha_plan_may_restart(const HaView *view, const char *vm, const HaPermit *permit)
-{
-    const HaGroup *group = group_of(view, vm);
-    return ha_permit_restart(permit, vm) || (group && group->evacuation == HA_EVACUATE_LIVE_RESTART);
 }
 
 gboolean ha_plan_can_leave(const HaView *view, const char *vm)
@@ -541,6 +536,8 @@ static HaPlan *plan_empty(const HaView *view, const GPtrArray *nodes, gconstpoin
     builder.view = view;
     for (guint i = 0; i < nodes->len; i++)
         add_leaving(&builder, plan, nodes->pdata[i]);
+    for (guint i = 0; view->config && i < nodes->len; i++)
+        ha_coupling_block_drain(view, ha_config_find_node(view->config, nodes->pdata[i]), builder.permit, plan);
     ha_strings_sort(plan->stops);
     finish(&builder, plan, NULL);
     return plan;

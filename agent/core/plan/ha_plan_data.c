@@ -48,3 +48,10 @@ guint32 ha_plan_estimate_ms(const HaLimits *limits, guint64 mem_mib)
     guint64 bandwidth = MAX(limits->bandwidth_bytes_per_s, 1);
     return (guint32)MIN(limits->overhead_ms + (mem_mib << 20) * 1000 / bandwidth, G_MAXUINT32);
 }
+
+gboolean ha_plan_may_restart(const HaView *view, const char *vm, const HaPermit *permit)
+{
+    const HaConfigVm *known = ha_config_find_vm(view->config, vm);
+    const HaGroup *group = known ? ha_config_find_group(view->config, known->group) : NULL;
+    return ha_permit_restart(permit, vm) || (group && group->evacuation == HA_EVACUATE_LIVE_RESTART);
+}

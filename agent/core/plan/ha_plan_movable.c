@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/util/ha_vm_name.h"
+#include "agent/core/plan/ha_coupling.h"
 #include "agent/core/plan/ha_place_hangs.h"
 
 /* The agent would wait there for libvirt, and fail minutes later. */
@@ -87,6 +88,14 @@ static char *busy_with(const HaView *view, const char *vm)
     return fact ? g_strdup(fact->text) : ha_vm_hold_text(view, vm, NULL);
 }
 
+/* Pacemaker has to stop the VM before it can move that resource. Returns: (transfer full), nullable. */
+static char *stands_on_resource(const HaConfigVm *vm)
+{
+    const HaConfigCoupling *order = ha_coupling_find(vm, HA_COUPLING_ON_TOP);
+    return order ? g_strdup_printf("%s starts it after %s, which has to move with it", order->constraint, order->other)
+                 : NULL;
+}
+
 /* What it runs by says what its images are; where that is not known, @next does. Returns: (transfer full), nullable. */
 static char *uncopied(const HaView *view, const HaConfigVm *vm, const HaNeeds *next)
 {
@@ -148,6 +157,8 @@ HaBlock ha_plan_movable_with(const HaView *view, const char *vm, gboolean copies
         block = HA_BLOCK_BUSY;
     } else if ((detail = snapshots(view, vm))) {
         block = HA_BLOCK_SNAPSHOT;
+    } else if ((detail = stands_on_resource(known))) {
+        block = HA_BLOCK_ORDERED;
     } else if (failed) {
         block = HA_BLOCK_PACEMAKER;
         detail =

@@ -15,6 +15,7 @@ HaPromises *ha_promises_new(void)
     HaPromises *promises = g_new0(HaPromises, 1);
     promises->nodes = g_ptr_array_new_with_free_func((GDestroyNotify)promise_free);
     promises->subject = g_new0(HaSubject, 1);
+    promises->coupled = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     return promises;
 }
 
@@ -23,6 +24,7 @@ void ha_promises_free(HaPromises *promises)
     g_ptr_array_unref(promises->nodes);
     ha_rules_free(promises->rules);
     ha_seats_free(promises->seats);
+    g_hash_table_unref(promises->coupled);
     g_free(promises->subject->vm);
     g_free(promises->subject);
     ha_busy_free(promises->busy);
@@ -219,6 +221,9 @@ void ha_promises_move(HaPromises *promises, const char *vm, const char *node)
         ha_rules_put(promises->rules, vm, group_of(promises->view, vm), node);
     if (promises->seats)
         ha_seats_move(promises->seats, vm, node);
+    const HaConfigVm *known = promises->rules ? ha_config_find_vm(promises->view->config, vm) : NULL;
+    if (known && known->couplings->len)
+        g_hash_table_insert(promises->coupled, g_strdup(vm), g_strdup(node));
 }
 
 void ha_promises_exempt(HaPromises *promises, const char *vm)

@@ -30,6 +30,7 @@ struct HaPromises {
     const HaView *view; /* nullable: of the rules */
     HaRules *rules;     /* nullable */
     HaSeats *seats;     /* nullable: with the rules */
+    GHashTable *coupled; /* name -> node, both owned: where the plan puts the VMs that have couplings; NULL: nowhere yet */
     guint64 demand_mib;
     HaSubject *subject; /* of the view of the rules: one VM is asked about for every node */
     HaBusy *busy;       /* nullable: of the same view */

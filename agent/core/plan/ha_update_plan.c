@@ -87,17 +87,16 @@ static char *host_blocker(const HaUpdateSight *sight, const HaConfigNode *node)
 }
 
 /* The usual remedies name options of a drain, which an update does not have. Returns: (transfer full), nullable. */
-static char *update_remedy(const HaPlanMove *move)
+static char *update_remedy(const HaPlanMove *move, const char *node)
 {
     const char *usual = NULL;
     g_autofree char *remedy = g_strdup(move->remedy);
     ha_block_text(move->block, &usual);
     if (ha_block_words_without_restart(remedy))
-        return g_strdup_printf("%s, or first run 'hactl drain %s --restart'", remedy, move->from);
+        return g_strdup_printf("%s, or first run 'hactl drain %s --restart'", remedy, node);
     if (move->block == HA_BLOCK_LOCAL_DISK && g_strcmp0(remedy, usual) == 0)
         return g_strdup_printf(
-            "move the image to shared storage, shut the VM down, or first run 'hactl drain %s --copy-storage'",
-            move->from);
+            "move the image to shared storage, shut the VM down, or first run 'hactl drain %s --copy-storage'", node);
     return g_steal_pointer(&remedy);
 }
 
@@ -113,7 +112,8 @@ static char *plan_blocker(const HaUpdateSight *sight, const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
-        g_autofree char *remedy = move->suspendable ? g_strdup(suspend_remedy(sight->update)) : update_remedy(move);
+        g_autofree char *remedy =
+            move->suspendable ? g_strdup(suspend_remedy(sight->update)) : update_remedy(move, plan->node);
         if (move->block != HA_BLOCK_NONE)
             return g_strdup_printf("%s cannot be migrated off the host: %s%s%s", move->vm,
                 move->detail ? move->detail : "", remedy ? "; " : "", remedy ? remedy : "");

@@ -4,6 +4,7 @@
 
 #include "agent/core/ha_move.h"
 #include "agent/core/util/ha_block_words.h"
+#include "agent/core/plan/ha_coupling.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/rules/ha_drain_work.h"
@@ -57,6 +58,9 @@ static HaBlock queued_block(const HaCore *core, const char *vm)
         return block;
     if (group && group->evacuation == HA_EVACUATE_NEVER)
         return HA_BLOCK_EVACUATION;
+    g_autofree char *ordered = node ? ha_coupling_holds_standby(core->view, known, node, &permit) : NULL;
+    if (ordered)
+        return HA_BLOCK_ORDERED;
     return ha_plan_override_block(core->view, vm, here);
 }
 

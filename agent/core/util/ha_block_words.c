@@ -58,5 +58,5 @@ gboolean ha_block_words_without_restart(char *remedy)
 gboolean ha_block_restart_helps(HaBlock block)
 {
     return block == HA_BLOCK_HOST_DEVICE || block == HA_BLOCK_NOT_RUNNING || block == HA_BLOCK_FAILED ||
-           block == HA_BLOCK_SNAPSHOT;
+           block == HA_BLOCK_SNAPSHOT || block == HA_BLOCK_ORDERED;
 }

@@ -119,6 +119,8 @@ static const struct {
         "let the other VMs migrate, or shut this VM down with 'hactl vm stop NAME'"},
     [HA_BLOCK_NODE_MOVE] = {"move", "a live migration to the host would fail",
         "fix the reported cause, or allow a stop and start with --restart"},
+    [HA_BLOCK_ORDERED] = {"ordered", "a mandatory order constraint would make Pacemaker restart the VM",
+        "give the constraint kind=Optional or remove it (see 'cibadmin --query --scope constraints')" HA_BLOCK_OR_RESTART},
     [HA_BLOCK_DISARMED] = {"disarmed", "the cluster is disarmed, so no VM is started, stopped or migrated",
         "run 'hactl arm' first"},
     [HA_BLOCK_NO_DEVICE] = {"no-fence-device",

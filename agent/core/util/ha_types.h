@@ -101,6 +101,7 @@ typedef enum {
     HA_BLOCK_NODE_MOVE,   /* a candidate's: it could start there, and can't come live */
     HA_BLOCK_DISARMED,    /* nothing is moved while the cluster is disarmed */
     HA_BLOCK_NODE_FAILING, /* a candidate's: its hardware is failing. JSON calls this "draining" too */
+    HA_BLOCK_ORDERED,      /* an admin's order constraint would make Pacemaker restart it (ha_coupling.h) */
     HA_BLOCKS
 } HaBlock;
 

@@ -10,6 +10,7 @@
 #include "agent/core/util/ha_sorted.h"
 #include "agent/io/cib/io_cib_clone.h"
 #include "agent/io/cib/io_cib_copy.h"
+#include "agent/io/cib/io_cib_coupling.h"
 #include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_disarm.h"
 #include "agent/io/cib/io_cib_discovery.h"
@@ -398,6 +399,7 @@ static void decode_constraints(const Decoder *decoder)
         g_hash_table_insert(vms, (gpointer)io_xml_attr(entry->primitive, "id"), entry->vm);
     }
     io_cib_location_decode(decoder->cib, vms);
+    io_cib_coupling_decode(decoder->cib, vms);
 }
 
 /* ---- status ---- */

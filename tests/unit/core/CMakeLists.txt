@@ -67,6 +67,7 @@ target_sources(test_core_beam PRIVATE ${PROJECT_SOURCE_DIR}/tests/bench/plan_cas
 ha_unit_test(plan/core_capacity ha_core)
 ha_unit_test(plan/core_cluster ha_core)
 ha_unit_test(plan/core_compat ha_core)
+ha_unit_test(plan/core_coupling ha_core)
 ha_unit_test(plan/core_park ha_core)
 ha_unit_test(plan/core_place ha_core)
 ha_unit_test(plan/core_place_pick ha_core)

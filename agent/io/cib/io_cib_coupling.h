@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* io_cib_coupling - an administrator's mandatory colocation and order constraints, as far as they affect migrations. */
+#ifndef IO_CIB_COUPLING_H
+#define IO_CIB_COUPLING_H
+
+#include <glib.h>
+#include <libxml/tree.h>
+
+/**
+ * io_cib_coupling_decode - fill in each VM's couplings.
+ * @cib: borrowed. @vms: resource's id -> HaConfigVm, both borrowed; only looked up.
+ *
+ * Only constraints that name two resources are read, not resource sets or tags. Clones are left to io_cib_clone.h.
+ */
+void io_cib_coupling_decode(const xmlNode *cib, GHashTable *vms);
+
+#endif
