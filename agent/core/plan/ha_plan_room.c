@@ -31,6 +31,35 @@ static HaSolution *solve(HaCluster *cluster)
     return ha_solve_level(cluster->problem, 0, EFFORT);
 }
 
+static guint32 allowed_hosts(HaCluster *cluster, guint32 vm)
+{
+    guint32 set = ha_problem_add_set(cluster->problem);
+    for (guint32 node = 0; node < cluster->problem->n_nodes; node++)
+        if (ha_place_allows(cluster->view, ha_cluster_vm(cluster, vm), ha_cluster_node(cluster, node)))
+            ha_problem_allow(cluster->problem, set, node);
+    return set;
+}
+
+/* The engine keeps soft rules as if they were hard. Returns: FALSE if no VM on @node has one. */
+static gboolean drop_soft_rules(HaCluster *cluster, guint32 node)
+{
+    gboolean any = FALSE;
+    for (guint32 i = 0; i < cluster->vms->len; i++) {
+        HaSolveVm *vm = &cluster->problem->vms[i];
+        const HaGroup *group = ha_config_group_of(cluster->view->config, cluster->vms->pdata[i]);
+        if (vm->node != node || vm->fixed || !group)
+            continue;
+        gboolean apart = vm->apart != HA_SOLVE_NONE && group->affinity_strength != HA_RULE_HARD;
+        gboolean only_on = group->only_on->len && group->only_on_strength != HA_RULE_HARD;
+        if (apart)
+            vm->apart = HA_SOLVE_NONE;
+        if (only_on)
+            vm->nodes = allowed_hosts(cluster, i);
+        any |= apart || only_on;
+    }
+    return any;
+}
+
 static HaPlanMove *helper(const HaCluster *cluster, const HaLimits *limits, const HaSolveMove *move, guint32 leaving)
 {
     const HaSolveVm *vm = &cluster->problem->vms[move->vm];
@@ -52,6 +81,10 @@ GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const char *
         return NULL;
     prepare(cluster, leaving);
     g_autoptr(HaSolution) solution = solve(cluster);
+    if (!solution->reached && drop_soft_rules(cluster, leaving)) {
+        ha_solution_free(solution);
+        solution = ha_solve_level(cluster->problem, 0, EFFORT);
+    }
     if (!solution->reached)
         return NULL;
     GPtrArray *room = g_ptr_array_new_with_free_func((GDestroyNotify)ha_plan_move_free);
