@@ -58,7 +58,7 @@ static void whatif_predicts_from_the_status(void **state)
     assert_int_equal(down.exit, CLI_EXIT_PARTIAL);
     assert_string_equal(wrong ? wrong : "", "");
     g_auto(Run) unknown = HACTL(server, "whatif", "power off node9");
-    run_assert_error(&unknown, CLI_EXIT_USAGE, "whatif: \"power off node9\" does not match");
+    run_assert_error(&unknown, CLI_EXIT_USAGE, "there is no host \"node9\"");
     g_auto(Run) option = HACTL(server, "whatif", "--", "--verbose");
     run_assert_error(&option, CLI_EXIT_USAGE, "cannot begin with a dash");
     assert_int_equal(film.n_requests, 0);

@@ -283,7 +283,9 @@ static void lose_node3_unseen(Scene *scene, gboolean returning)
     lose_cib(scene, returning);
     pass(scene, 2000);
     node3_leaves(scene);
-    pass(scene, 20000);
+    pass(scene, 19000);
+    fixture_says(scene->bench.world, "node2", "vm3", HA_VM_RUNNING, 512);
+    pass(scene, 1000);
     node_is(scene, "node3", HA_NODE_OFFLINE, FALSE);
     vm3_is_on(scene, "node2");
     show(scene, "node2");
