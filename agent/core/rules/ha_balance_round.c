@@ -61,17 +61,39 @@ static const char *restless_node(const HaCore *core, const HaConfigNode *node)
     return NULL;
 }
 
-/* It has failed or landed, and needs a moment more. */
-static gboolean is_ending(const HaView *view, const HaConfigVm *vm)
+/* The cleanup of a failed migration that Pacemaker began is put off for minutes, again and again (ha_moves.c). The VM
+ * is at rest meanwhile, and must not keep the others from being balanced. */
+static gboolean cleanup_is_put_off(const HaCore *core, const HaConfigVm *vm)
 {
-    HaMoveState state = ha_move_state(view, vm);
+    const GPtrArray *notes = ha_memory_notes(core->memory);
+    if (core->view->now_ms >= ha_memory_due_ms(core->memory, vm->name) || !ha_move_settled(core->view, vm->name))
+        return FALSE;
+    for (guint i = notes->len; i-- > 0;) {
+        const HaNote *note = notes->pdata[i];
+        if ((note->kind == HA_NOTE_MOVE_FAILED || note->kind == HA_NOTE_MOVE_CANCELLED) &&
+            g_strcmp0(note->vm, vm->name) == 0)
+            return note->reason == HA_REASON_ADMIN;
+    }
+    return FALSE;
+}
+
+static HaMoveState move_state(const HaCore *core, const HaConfigVm *vm)
+{
+    HaMoveState state = ha_move_state(core->view, vm);
+    return state == HA_MOVE_REVOKED && cleanup_is_put_off(core, vm) ? HA_MOVE_NONE : state;
+}
+
+/* It has failed or landed, and needs a moment more. */
+static gboolean is_ending(const HaCore *core, const HaConfigVm *vm)
+{
+    HaMoveState state = move_state(core, vm);
     return state == HA_MOVE_REVOKED || (state != HA_MOVE_NONE && vm->pin && vm->pin_reason == HA_REASON_BALANCE);
 }
 
-static gboolean any_is_ending(const HaView *view)
+static gboolean any_is_ending(const HaCore *core)
 {
-    for (guint i = 0; i < view->config->vms->len; i++)
-        if (is_ending(view, view->config->vms->pdata[i]))
+    for (guint i = 0; i < core->view->config->vms->len; i++)
+        if (is_ending(core, core->view->config->vms->pdata[i]))
             return TRUE;
     return FALSE;
 }
@@ -90,7 +112,7 @@ static char *unrest(const HaCore *core)
     }
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        HaMoveState state = ha_move_state(view, vm);
+        HaMoveState state = move_state(core, vm);
         if (state != HA_MOVE_NONE)
             return g_strdup_printf("%s is being migrated (%s)", vm->name, ha_move_state_text(state));
         if (vm->wanted_running && vm->managed && ha_stray_missing(view, vm))
@@ -131,6 +153,9 @@ static HaCluster *problem_for(const HaCore *core, HaBalanceBy by, guint level)
     g_autoptr(GHashTable) rest = by == HA_BALANCE_BY_ITSELF ? resting(core, level) : NULL;
     ha_supply_fill(cluster);
     ha_balance_hold(cluster, by, rest);
+    for (guint i = 0; i < cluster->vms->len; i++)
+        if (ha_move_state(core->view, cluster->vms->pdata[i]) == HA_MOVE_REVOKED)
+            cluster->problem->vms[i].fixed = TRUE;
     return cluster;
 }
 
@@ -289,9 +314,12 @@ static void begin(HaCore *core, GPtrArray *effects, HaPlan *plan, const char *by
 static char *obstacle_of(const HaCore *core, const HaPlanMove *move, const HaPromises *promises)
 {
     g_autofree char *detail = NULL, *remedy = NULL;
+    const HaConfigVm *vm = ha_config_find_vm(core->view->config, move->vm);
     HaBlock block = ha_plan_movable(core->view, move->vm, &detail);
     if (block == HA_BLOCK_NONE && g_strcmp0(ha_view_where(core->view, move->vm).node, move->from) != 0)
         return g_strdup_printf("the VM is not on %s", move->from);
+    if (block == HA_BLOCK_NONE && ha_move_state(core->view, vm) == HA_MOVE_REVOKED)
+        return g_strdup("another migration of the VM has just failed");
     if (block == HA_BLOCK_NONE)
         block = ha_place_check(core->view, move->vm, move->to, promises, NULL, &detail);
     return block == HA_BLOCK_NONE ? NULL : ha_block_words(block, detail, move->vm, move->to, &remedy);
@@ -369,7 +397,7 @@ static void ha_balance_reconcile(HaCore *core, GPtrArray *effects)
         ha_wake_at(core, balance->look_ms);
         return;
     }
-    if (any_is_ending(core->view))
+    if (any_is_ending(core))
         return;
     g_autofree char *why = unrest(core);
     if (due) {
