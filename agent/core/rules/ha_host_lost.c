@@ -73,13 +73,14 @@ static gboolean had_landed(const HaView *view, const HaConfigVm *vm, const char 
     return has_left_for(view, vm, node) || (told && told->state == HA_VM_RUNNING && g_strcmp0(vm->pin, node) == 0);
 }
 
-/* Pacemaker's history of the host, as long as there is one. */
+/* Pacemaker's history of the host, as long as there is one. A start in progress may have booted the VM. */
 static void note_vms(const HaView *view, HaFailover *failover)
 {
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
         const HaConfigPlace *place = place_at(vm, failover->node);
-        gboolean there = (place && place->active) || had_landed(view, vm, failover->node);
+        gboolean there =
+            (place && (place->active || place->pending == HA_OP_START)) || had_landed(view, vm, failover->node);
         if (there && vm->wanted_running && vm->managed)
             ha_failover_vm(failover, vm->name);
     }
