@@ -173,6 +173,18 @@ static void who_had_just_landed_there_is_of_the_account(void **state)
     scene_free(&scene);
 }
 
+static void a_vm_that_was_starting_there_is_included(void **state)
+{
+    Scene scene = scene_new();
+    place_is(&scene, "vm1", "node3", FALSE);
+    fixture_place(scene.world, "vm1", "node3")->pending = HA_OP_START;
+    step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = ha_report_new("node3", 3)});
+    look(&scene, FALSE);
+    lose_node3(&scene, TRUE);
+    assert_string_equal(said(&scene, HA_NOTE_FAILOVER_BEGUN, NULL)->text, "vm1 vm2");
+    scene_free(&scene);
+}
+
 static gboolean writes(Scene *scene)
 {
     look(scene, TRUE);
@@ -612,6 +624,7 @@ int main(void)
         cmocka_unit_test(what_is_being_stopped_does_not_run_again),
         cmocka_unit_test(what_failed_to_start_does_not_run_again),
         cmocka_unit_test(who_had_just_landed_there_is_of_the_account),
+        cmocka_unit_test(a_vm_that_was_starting_there_is_included),
         cmocka_unit_test(nothing_is_written_into_a_recovery),
         cmocka_unit_test(only_the_newest_record_is_completed),
         cmocka_unit_test(a_start_that_is_pending_is_waited_for),
