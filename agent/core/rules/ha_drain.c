@@ -180,13 +180,16 @@ static gboolean done_said(const HaCore *core, const char *node)
     return TRUE;
 }
 
-/* Its stickiness outweighs the health score, so Pacemaker restarts a crashed VM on the failing host. The fail count
- * covers the moment between the stop and the start. */
+/* Its stickiness outweighs the health score, so Pacemaker restarts a crashed VM on the failing host. Between the stop
+ * and the start, the fail count may not have arrived yet, or have been cleaned up: the host's report of the end covers
+ * that. */
 static gboolean may_restart_on(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
 {
     const HaConfigPlace *place = ha_sorted_find(vm->places, node->node);
-    return place && (place->active || place->pending == HA_OP_START || place->failures) && vm->wanted_running &&
-           node->state == HA_NODE_ONLINE && ha_view_where(view, vm->name).state == HA_VM_ABSENT &&
+    const HaReport *report = ha_view_report(view, node->node);
+    gboolean was_here = (place && (place->active || place->pending == HA_OP_START || place->failures)) ||
+                        (report && ha_sorted_find(report->ends, vm->name));
+    return was_here && vm->wanted_running && node->state == HA_NODE_ONLINE && !ha_view_where(view, vm->name).node &&
            ha_plan_leaves(view, vm, node);
 }
 

@@ -486,6 +486,39 @@ static void its_end_is_said_once(void **state)
     bench_free(&bench);
 }
 
+/* vm1 has crashed. Pacemaker has recorded its stop, but neither a fail count nor its start yet. */
+static void an_evacuation_waits_between_the_stop_and_the_start(void **state)
+{
+    Bench bench = bench_fenced();
+    warn(&bench, "node1", HA_GRADE_FAILING);
+    give_config(&bench);
+    guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
+    fixture_place(bench.world, "vm1", "node1")->active = FALSE;
+    fixture_place(bench.world, "vm2", "node1")->active = FALSE;
+    fixture_place(bench.world, "vm2", "node3")->active = TRUE;
+    fixture_says(bench.world, "node3", "vm2", HA_VM_RUNNING, 512);
+    guint said = 0;
+    for (guint i = 0; i < 3; i++) {
+        HaReport *report = ha_report_new("node1", 1);
+        report->libvirt = HA_LIBVIRT_OK;
+        g_ptr_array_add(report->ends, ha_report_end_new("vm1", HA_END_CRASHED, 1000));
+        step(&bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+        said += notes_of(&bench, HA_NOTE_EVACUATION_DONE);
+        if (i == 0) {
+            give_report(&bench, "node3");
+            give_config(&bench);
+            give_done(&bench, id, HA_DONE_OK);
+            said += notes_of(&bench, HA_NOTE_EVACUATION_DONE);
+        }
+        bench.now_ms += 2000;
+    }
+    assert_int_equal(said, 0);
+    fixture_says(bench.world, "node3", "vm1", HA_VM_RUNNING, 512);
+    give_report(&bench, "node3");
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_DONE), 1);
+    bench_free(&bench);
+}
+
 /* vm1 has left node1 for its hardware, and runs on node3. */
 static Bench bench_away(const char *policy)
 {
@@ -548,6 +581,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(its_vms_leave_at_once),
+        cmocka_unit_test(an_evacuation_waits_between_the_stop_and_the_start),
         cmocka_unit_test(more_leave_it_at_once_than_a_drained_host),
         cmocka_unit_test(a_degraded_host_keeps_its_vms_and_gets_no_new_ones),
         cmocka_unit_test(only_those_whose_group_says_so_leave),
