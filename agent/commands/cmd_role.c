@@ -5,6 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/ops/vm/cli_remove_disks.h"
 #include "agent/cli/call/cli_follow.h"
+#include "agent/commands/support/cli_after.h"
 #include "agent/commands/support/cli_start_order.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
@@ -55,6 +56,9 @@ typedef struct {
     char *vm;
     GError *error; /* nullable */
     char *text;    /* nullable: how it is now */
+
+    const char *related_key; /* nullable: the name of @related in JSON */
+    GPtrArray *related;      /* nullable: cli_after_find() */
 } Outcome;
 
 static void outcome_free(Outcome *outcome)
@@ -62,6 +66,7 @@ static void outcome_free(Outcome *outcome)
     g_free(outcome->vm);
     g_free(outcome->text);
     g_clear_error(&outcome->error);
+    g_clear_pointer(&outcome->related, g_ptr_array_unref);
     g_free(outcome);
 }
 
@@ -81,6 +86,43 @@ static void wait_for(
     cli_follow_vm(title, outcome->vm, before, test, timeout_s, &outcome->text, &outcome->error);
 }
 
+/* Only for the VMs whose request was accepted. @before: nullable. */
+static void name_related(const CliRun *run, const GPtrArray *outcomes, const WireResult *before, CliAfter which)
+{
+    g_autoptr(GPtrArray) accepted = g_ptr_array_new();
+    for (guint i = 0; i < outcomes->len; i++) {
+        Outcome *outcome = outcomes->pdata[i];
+        outcome->related_key = which == CLI_AFTER_PREREQUISITES ? "stopped_prerequisites" : "running_dependents";
+        if (!outcome->error)
+            g_ptr_array_add(accepted, outcome->vm);
+    }
+    g_autoptr(WireResult) now = !before && accepted->len ? cli_client_view_now(run->verb->name, NULL) : NULL;
+    const WireResult *known = before ? before : now;
+    if (!known)
+        return;
+    for (guint i = 0; i < outcomes->len; i++) {
+        Outcome *outcome = outcomes->pdata[i];
+        if (!outcome->error)
+            outcome->related = cli_after_find(known->view, which, outcome->vm, accepted);
+    }
+    g_autofree char *text = cli_after_text(known->view, which, accepted);
+    if (text)
+        cli_error_warn(run->verb->name, text);
+}
+
+static void add_related(JsonBuilder *json, const Outcome *outcome)
+{
+    json_builder_set_member_name(json, outcome->related_key);
+    if (!outcome->related) {
+        json_builder_add_null_value(json);
+        return;
+    }
+    json_builder_begin_array(json);
+    for (guint i = 0; i < outcome->related->len; i++)
+        json_builder_add_string_value(json, outcome->related->pdata[i]);
+    json_builder_end_array(json);
+}
+
 static void print_json(const CliRun *run, const GPtrArray *outcomes)
 {
     g_autoptr(JsonBuilder) json = json_builder_new();
@@ -94,6 +136,8 @@ static void print_json(const CliRun *run, const GPtrArray *outcomes)
         cli_json_text(json, "vm", outcome->vm);
         cli_json_int(json, "exit_code", outcome->error ? (gint)cli_error_exit(outcome->error) : CLI_EXIT_DONE);
         cli_json_text(json, "text", outcome->error ? outcome->error->message : outcome->text);
+        if (outcome->related_key)
+            add_related(json, outcome);
         json_builder_end_object(json);
     }
     json_builder_end_array(json);
@@ -137,6 +181,10 @@ static CliExit for_each(CliRun *run, HaRequestKind kind, CliFollowTest test, con
         g_autofree char *title = g_strdup_printf("%s %s", run->verb->name, outcome->vm);
         ask(outcome, kind, &run->options, title);
     }
+    if (kind == HA_REQUEST_VM_START)
+        name_related(run, outcomes, before, CLI_AFTER_PREREQUISITES);
+    else if (kind == HA_REQUEST_VM_STOP)
+        name_related(run, outcomes, before, CLI_AFTER_DEPENDENTS);
     for (guint i = 0; i < outcomes->len; i++) {
         Outcome *outcome = outcomes->pdata[i];
         g_autofree char *title = g_strdup_printf("%s %s", run->verb->name, outcome->vm);

@@ -18,6 +18,7 @@ target_sources(test_cli_vm_import PRIVATE ${HA_UNIT_SUPPORT}/cli_fixture.c ${HA_
     ${HA_UNIT_SUPPORT}/cli_server.c ${HA_UNIT_SUPPORT}/cli_film.c)
 target_compile_definitions(test_cli_vm_import PRIVATE HACTL_PROGRAM="$<TARGET_FILE:test_cli_vm_import>")
 
+ha_program_test(support/cli_after)
 ha_unit_test(support/cli_revision ha_commands)
 ha_program_test(support/cli_site)
 ha_unit_test(support/cli_start_order ha_commands)
