@@ -19,7 +19,7 @@ const char *ha_mover_obstacle(const HaMoverSight *sight, gboolean begun)
     if (sight->stopped)
         return CANCELLED "a stop of the VM was requested";
     if (sight->excluded)
-        return "the target host is in standby or shutting down, or a constraint excludes it";
+        return "the target host is in standby, in maintenance mode or shutting down, or a constraint excludes it";
     if (sight->voided)
         return CANCELLED "Pacemaker was stopped on the target host after the migration was queued";
     return !begun && (sight->acting || sight->elsewhere) ? CANCELLED "Pacemaker is stopping or moving the VM" : NULL;

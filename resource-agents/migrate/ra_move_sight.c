@@ -46,6 +46,16 @@ static gboolean is_set(const xmlNode *state, const char *name)
     return value && !g_str_equal(value, "0");
 }
 
+/* Pacemaker would not adopt the VM there. A transient attribute overrides the permanent one. */
+static gboolean is_in_maintenance(xmlDoc *cib, const xmlNode *state, const char *node)
+{
+    const xmlNode *nodes = io_xml_path(io_xml_root(cib), "configuration", "nodes", NULL);
+    const char *value = io_xml_value(io_xml_child(state, "transient_attributes"), "instance_attributes", "maintenance");
+
+    return io_xml_true(
+        value ? value : io_xml_value(io_xml_find(nodes, "node", "uname", node), "instance_attributes", "maintenance"));
+}
+
 HaMoverSight ra_move_sight_parse(const RaEnv *env, gint64 id, const RaAim *before, xmlDoc *cib)
 {
     const xmlNode *state = io_xml_path(io_xml_root(cib), "status", "node_state", NULL);
@@ -60,7 +70,8 @@ HaMoverSight ra_move_sight_parse(const RaEnv *env, gint64 id, const RaAim *befor
         .voided = ra_cib_is_void(cib, env->migrate_target, id),
         .stopped = role && g_ascii_strcasecmp(role, "Stopped") == 0,
         .excluded = aim.standby || (before && ra_aim_changed(before, &aim, env->migrate_target)) ||
-                    is_set(state, "shutdown") || is_set(state, HA_MARK_STOPPING),
+                    is_set(state, "shutdown") || is_set(state, HA_MARK_STOPPING) ||
+                    is_in_maintenance(cib, state, env->migrate_target),
     };
     const xmlNode *resource = io_xml_path(state, "lrm", "lrm_resources", "lrm_resource", NULL);
     for (; resource; resource = io_xml_next(resource, "lrm_resource"))

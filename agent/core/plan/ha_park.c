@@ -32,7 +32,8 @@ gboolean ha_park_stops(const HaView *view, const HaConfigVm *vm, const char *nod
 {
     const HaGroup *group = ha_config_find_group(view->config, vm->group);
     HaBlock block = ha_plan_movable(view, vm->name, NULL);
-    if (block == HA_BLOCK_UNMANAGED || block == HA_BLOCK_NO_DEVICE || block == HA_BLOCK_PACEMAKER)
+    if (block == HA_BLOCK_UNMANAGED || block == HA_BLOCK_NODE_MAINTENANCE || block == HA_BLOCK_NO_DEVICE ||
+        block == HA_BLOCK_PACEMAKER)
         return FALSE;
     if (!ha_park_due(vm, node) || (vm->off.since_s && !vm->off.to && g_strcmp0(vm->off.with, node) == 0))
         return TRUE; /* it is being shut down, whatever its group says: a shutdown of the host asks for others too */

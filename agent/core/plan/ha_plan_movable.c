@@ -19,6 +19,19 @@ static gboolean libvirt_is_away(const HaView *view, const char *node)
     return report && report->libvirt == HA_LIBVIRT_AWAY;
 }
 
+/* Pacemaker leaves the resources of such a host alone, but nothing would keep the mover from migrating a VM.
+ * Returns: (transfer full), nullable. */
+static char *host_maintenance(const HaView *view, const char *vm)
+{
+    const char *here = ha_view_where(view, vm).node;
+    const HaConfigNode *node = here ? ha_config_find_node(view->config, here) : NULL;
+    g_autofree char *remedy = NULL;
+    if (!node || !node->maintenance)
+        return NULL;
+    g_free(ha_block_words(HA_BLOCK_NODE_MAINTENANCE, NULL, vm, here, &remedy));
+    return g_strdup_printf("the VM runs on %s, which Pacemaker is not managing; %s", here, remedy);
+}
+
 static HaBlock movable_state(const HaView *view, HaWhere where, char **ret_detail)
 {
     if (where.copies > 1)
@@ -141,6 +154,8 @@ HaBlock ha_plan_movable_with(const HaView *view, const char *vm, gboolean copies
         block = HA_BLOCK_DISARMED;
     else if (view->config->maintenance || !known->managed)
         block = HA_BLOCK_UNMANAGED;
+    else if ((detail = host_maintenance(view, vm)))
+        block = HA_BLOCK_NODE_MAINTENANCE;
     else if (ha_halt_of(view->config) == HA_HALT_NO_DEVICE)
         block = HA_BLOCK_NO_DEVICE;
     else if (!needs)

@@ -69,7 +69,8 @@ gboolean ha_host_leaves_may_stop(const HaView *view, const char *vm)
 {
     HaBlock block = ha_plan_movable(view, vm, NULL);
     return ha_config_find_vm(view->config, vm) && block != HA_BLOCK_NOT_MANAGED && block != HA_BLOCK_UNMANAGED &&
-           block != HA_BLOCK_DISARMED && block != HA_BLOCK_PACEMAKER && block != HA_BLOCK_UNKNOWN;
+           block != HA_BLOCK_NODE_MAINTENANCE && block != HA_BLOCK_DISARMED && block != HA_BLOCK_PACEMAKER &&
+           block != HA_BLOCK_UNKNOWN;
 }
 
 HaDrainState ha_host_leaves_state(const HaCore *core, const HaConfigNode *node)

@@ -97,6 +97,8 @@ static const char *obstacle(const HaView *view, const HaConfigVm *vm)
         return DROPPED HA_GUEST_OFF_REQUESTED;
     if (!vm->managed || view->config->disarmed)
         return DROPPED "Pacemaker no longer manages the VM";
+    if (ha_config_find_node(view->config, vm->mark.from)->maintenance)
+        return DROPPED "the source host is in maintenance mode";
     if (state == HA_VM_IO_ERROR || state == HA_VM_CRASHED || state == HA_VM_ABSENT)
         return DROPPED "the VM is no longer running";
     if (ha_bar_failure(vm, vm->pin, NULL)) /* also after the loss of the source, which has forgotten its mover */

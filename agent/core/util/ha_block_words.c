@@ -18,7 +18,7 @@ static gboolean has_remedy(HaBlock block, const char *detail)
         return detail[0] != '/';
     return block == HA_BLOCK_NODE_STORAGE || block == HA_BLOCK_NODE_MOVE || block == HA_BLOCK_NODE_BANNED ||
            block == HA_BLOCK_NODE_BARRED || block == HA_BLOCK_UNKNOWN || block == HA_BLOCK_NOT_RUNNING ||
-           block == HA_BLOCK_NONE || is_unmigratable(block, detail);
+           block == HA_BLOCK_NODE_MAINTENANCE || block == HA_BLOCK_NONE || is_unmigratable(block, detail);
 }
 
 /* "run 'hactl undrain NODE'" */

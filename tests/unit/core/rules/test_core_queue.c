@@ -146,6 +146,9 @@ static void a_queued_move_is_checked_again(void **state)
     assert_int_equal(turn(&bench, vm), HA_QUEUE_DROP);
     fixture_place(view, "a", "node2")->failures = 0;
     assert_int_equal(turn(&bench, vm), HA_QUEUE_BEGIN);
+    fixture_node(view, "node1")->maintenance = TRUE;
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_DROP);
+    fixture_node(view, "node1")->maintenance = FALSE;
     fixture_node(view, "node2")->standby = TRUE;
     assert_int_equal(turn(&bench, vm), HA_QUEUE_DROP);
     view->quorate = FALSE;

@@ -42,6 +42,8 @@ static void a_target_that_leaves_is_excluded(void **state)
     assert_false(parse(7, "name='shutdown' value='0'", "").excluded);
     assert_true(parse(7, "name='shutdown' value='1798000000'", "").excluded);
     assert_true(parse(7, "name='standby' value='on'", "").excluded);
+    assert_true(parse(7, "name='maintenance' value='on'", "").excluded);
+    assert_false(parse(7, "name='maintenance' value='false'", "").excluded);
     assert_true(parse(7, "name='" HA_MARK_STOPPING "' value='1'", "").excluded);
 }
 
