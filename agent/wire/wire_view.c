@@ -21,6 +21,8 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/settings/ha_setting.h"
 #include "agent/core/fencing/ha_power.h"
+#include "agent/core/plan/ha_coupling.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/fencing/ha_votes.h"
 #include "agent/core/plan/ha_bar.h"
@@ -167,6 +169,10 @@ static void put_way_out(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *message
     char *way_out = nowhere || message->block == HA_BLOCK_TOGETHER ? ha_plan_override_way_out(b->view, vm->name) : NULL;
     if (way_out == NULL && nowhere)
         way_out = ha_bar_way_out(b->view, vm);
+    if (message->block == HA_BLOCK_ORDERED)
+        way_out = ha_coupling_way_out(b->view, vm);
+    if (message->block == HA_BLOCK_NODE_MAINTENANCE) /* the client would not know which host is meant */
+        g_free(ha_block_words(HA_BLOCK_NODE_MAINTENANCE, NULL, vm->name, message->node, &way_out));
     if (way_out != NULL)
         message->way_out = wire_arena_prose(b->arena, wire_arena_keep(b->arena, way_out));
 }

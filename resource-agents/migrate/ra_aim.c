@@ -58,14 +58,16 @@ static void add_ids(xmlDoc *cib, GString *ids, char *path)
 #define DRAWS "(@score='INFINITY' or @score='+INFINITY' or @score='1000000')"
 #define UNAME "expression[@attribute='#uname' and @operation='eq' and @value"
 
-/* Constraints on the VM, on a tag that lists it, or on its template; plain, or with a rule as crm_resource writes one
- * that has a lifetime. */
+#define NAMED "(@rsc | resource_set/resource_ref/@id)"
+
+/* Constraints on the VM, on a tag that lists it, or on its template, also in a resource set; plain, or with a rule as
+ * crm_resource writes one that has a lifetime. */
 static void add_constraints(xmlDoc *cib, GString *ids, const char *vm, const char *target)
 {
     add_ids(cib, ids,
-        g_strdup_printf("/cib/configuration/constraints/rsc_location[not(starts-with(@id, 'hactl-')) and (@rsc='%s' or "
-                        "@rsc=/cib/configuration/tags/tag[obj_ref/@id='%s']/@id or "
-                        "@rsc=/cib/configuration/resources/primitive[@id='%s']/@template)]"
+        g_strdup_printf("/cib/configuration/constraints/rsc_location[not(starts-with(@id, 'hactl-')) and "
+                        "(" NAMED "='%s' or " NAMED "=/cib/configuration/tags/tag[obj_ref/@id='%s']/@id or "
+                        NAMED "=/cib/configuration/resources/primitive[@id='%s']/@template)]"
                         "[(@node='%s' and " BARS ") or (@node!='%s' and " DRAWS ") or rule[" BARS " and " UNAME
                         "='%s']] or rule[" DRAWS " and " UNAME "!='%s']]]",
             vm, vm, vm, target, target, target, target));
@@ -138,8 +140,8 @@ static char *excerpt_path(const char *vm, const char *target)
 
     return g_strdup_printf("/cib/configuration/nodes/node[@uname='%s'] | "
                            "/cib/status/node_state[@uname='%s']/transient_attributes | %s | %s[@id=" FOREIGN
-                           "/@rsc] | " LOCATIONS "[" PINS "] | " FOREIGN
-                           "[@rsc='%s' or @rsc=%s/@id or @rsc=%s/@template]",
+                           "/@rsc or @id=" FOREIGN "/resource_set/resource_ref/@id] | " LOCATIONS "[" PINS "] | " FOREIGN
+                           "[" NAMED "='%s' or " NAMED "=%s/@id or " NAMED "=%s/@template]",
         target, target, primitive, tags, vm, vm, vm, tags, primitive);
 }
 

@@ -136,6 +136,8 @@ typedef enum {
     HA_COUPLING_APART,  /* the VM must run on a different host than another VM */
     HA_COUPLING_AFTER,  /* the VM is restarted whenever another resource, which cannot migrate live, changes its host */
     HA_COUPLING_ON_TOP, /* likewise, and the two must run on the same host */
+    HA_COUPLING_WITH_RESOURCE,  /* the VM must run on the same host as a resource that is not a VM */
+    HA_COUPLING_APART_RESOURCE, /* the VM must run on a different host than such a resource */
 } HaCouplingKind;
 
 /* What an administrator's mandatory colocation or order constraint says about a VM (ha_coupling.h). */
@@ -144,6 +146,10 @@ typedef struct {
     char *constraint; /* its id */
     char *other;      /* the other VM's name, or the other resource's id */
     char *node;       /* nullable: where that resource is active; not set for a VM */
+    /* What keeps the resource of a colocation from making way for the VM, or from following it: */
+    GPtrArray *banned, *tied; /* nullable; HaConfigTie*, as in HaConfigVm */
+    gboolean unmanaged;
+    gboolean sticky; /* its stickiness is INFINITY */
 } HaConfigCoupling;
 
 typedef struct {

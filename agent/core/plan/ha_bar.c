@@ -80,12 +80,71 @@ static const HaConfigTie *tied_elsewhere(const HaView *view, const HaConfigVm *v
     return NULL;
 }
 
+/* @ties: nullable. */
+static const HaConfigTie *resource_tie(const HaView *view, const GPtrArray *ties, const char *node)
+{
+    return ties ? ha_config_find_tie(ties, node, view->now_s) : NULL;
+}
+
+/* Why a colocation's resource stays on its host. At equal scores Pacemaker moves nothing.
+ * Returns: (transfer full), nullable.
+ */
+static char *resource_stays(const HaView *view, const HaConfigCoupling *coupling)
+{
+    const HaConfigNode *host = coupling->node ? ha_config_find_node(view->config, coupling->node) : NULL;
+    if (!host || host->state != HA_NODE_ONLINE)
+        return NULL;
+    if (coupling->unmanaged)
+        return g_strdup_printf("is unmanaged on %s", host->node);
+    if (host->standby)
+        return NULL;
+    const HaConfigTie *tie = resource_tie(view, coupling->tied, host->node);
+    if (tie)
+        return g_strdup_printf("%s binds to %s", ha_bar_name(tie), host->node);
+    return coupling->sticky ? g_strdup_printf("has infinite stickiness on %s", host->node) : NULL;
+}
+
+/* Returns: (transfer full) what a colocation's resource does that keeps the VM off @node, or NULL. */
+static char *resource_obstacle(const HaView *view, const HaConfigCoupling *coupling, const char *node)
+{
+    gboolean there = g_strcmp0(coupling->node, node) == 0;
+    if (coupling->kind == HA_COUPLING_APART_RESOURCE && there)
+        return resource_stays(view, coupling);
+    if (coupling->kind != HA_COUPLING_WITH_RESOURCE || there)
+        return NULL;
+    const HaConfigTie *ban = resource_tie(view, coupling->banned, node);
+    return ban ? g_strdup_printf("%s bans from %s", ha_bar_name(ban), node) : resource_stays(view, coupling);
+}
+
+/* The score INFINITY of such a resource counts for the VM too, and no pin outweighs it. */
+static HaBlock check_resources(const HaView *view, const HaConfigVm *vm, const char *node, char **ret_detail)
+{
+    for (guint i = 0; i < vm->couplings->len; i++) {
+        const HaConfigCoupling *coupling = vm->couplings->pdata[i];
+        g_autofree char *obstacle = resource_obstacle(view, coupling, node);
+        if (!obstacle)
+            continue;
+        if (ret_detail)
+            *ret_detail = ha_bar_colocation(vm, coupling, obstacle);
+        return HA_BLOCK_NODE_BANNED;
+    }
+    return HA_BLOCK_NONE;
+}
+
+char *ha_bar_colocation(const HaConfigVm *vm, const HaConfigCoupling *coupling, const char *obstacle)
+{
+    gboolean apart = coupling->kind == HA_COUPLING_APART || coupling->kind == HA_COUPLING_APART_RESOURCE;
+    g_autofree char *removal = ha_bar_removal(vm, &(HaConfigTie){.constraint = coupling->constraint});
+    return g_strdup_printf("%s keeps it %s %s, which %s; run %s to remove the constraint", coupling->constraint,
+        apart ? "away from" : "with", coupling->other, obstacle, removal);
+}
+
 HaBlock ha_bar_constraint(const HaView *view, const HaConfigVm *vm, const char *node, gboolean moves, char **ret_detail)
 {
     const HaConfigTie *ban = ban_of(view, vm, node);
     const HaConfigTie *tie = ban || !moves ? ban : tied_elsewhere(view, vm, node);
     if (!tie)
-        return HA_BLOCK_NONE;
+        return moves ? check_resources(view, vm, node, ret_detail) : HA_BLOCK_NONE;
     if (ret_detail) {
         g_autofree char *removal = ha_bar_removal(vm, tie);
         g_autofree char *where = ban ? NULL : g_strdup_printf(" binds the VM to %s", tie->node);

@@ -35,7 +35,8 @@ char *ha_bar_shown(const char *refusal);
 
 /**
  * ha_bar_constraint - does a constraint keep @vm off @node?
- * @moves: it runs, and is to be moved there: one that ties it to another node counts too.
+ * @moves: it runs, and is to be moved there: one that ties it to another node counts too, and so does a
+ * colocation with a resource that cannot follow it or make way for it.
  * @ret_detail: nullable; (transfer full), set only on HA_BLOCK_NODE_BANNED.
  */
 HaBlock ha_bar_constraint(
@@ -49,6 +50,8 @@ gboolean ha_bar_is_open(const HaView *view, const HaConfigVm *vm, const char *no
 const char *ha_bar_name(const HaConfigTie *tie);
 /** ha_bar_removal - the command that removes it, in quotes. Returns: (transfer full). */
 char *ha_bar_removal(const HaConfigVm *vm, const HaConfigTie *tie);
+/** ha_bar_colocation - the detail for a colocation. @obstacle: follows "which". Returns: (transfer full). */
+char *ha_bar_colocation(const HaConfigVm *vm, const HaConfigCoupling *coupling, const char *obstacle);
 
 /** ha_bar_failure - does Pacemaker start @vm on @node no more, since it failed there? @ret_detail: the same, on
  * HA_BLOCK_NODE_BARRED. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_coupling.h"
 
+#include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/util/ha_block_words.h"
 
@@ -47,4 +48,21 @@ void ha_coupling_block_drain(const HaView *view, const HaConfigNode *node, const
         move->block = HA_BLOCK_ORDERED;
         move->detail = ha_block_words(move->block, detail, vm->name, NULL, &move->remedy);
     }
+}
+
+char *ha_coupling_way_out(const HaView *view, const HaConfigVm *vm)
+{
+    const char *here = ha_view_where(view, vm->name).node;
+    const HaConfigCoupling *order = ha_coupling_find(vm, HA_COUPLING_ON_TOP);
+    for (guint i = 0; !order && i < vm->couplings->len; i++) {
+        const HaConfigCoupling *coupling = vm->couplings->pdata[i];
+        if (coupling->kind == HA_COUPLING_AFTER && g_strcmp0(coupling->node, here) == 0)
+            order = coupling;
+    }
+    if (!here || !order)
+        return NULL;
+    g_autofree char *removal = ha_bar_removal(vm, &(HaConfigTie){.constraint = order->constraint});
+    return g_strdup_printf("run 'hactl drain %s --restart' to allow a stop and start, or run %s to remove the "
+                           "constraint that starts the VM after %s",
+        here, removal, order->other);
 }

@@ -35,4 +35,10 @@ char *ha_coupling_holds_standby(
 /** ha_coupling_block_drain - block those VMs in @plan, adding the ones that run elsewhere. @node: nullable. */
 void ha_coupling_block_drain(const HaView *view, const HaConfigNode *node, const HaPermit *permit, HaPlan *plan);
 
+/**
+ * ha_coupling_way_out - the remedy for a @vm that a drain or an evacuation leaves behind with HA_BLOCK_ORDERED.
+ * Returns: (transfer full) a sentence with the constraint's id; NULL if no order keeps the VM on its host.
+ */
+char *ha_coupling_way_out(const HaView *view, const HaConfigVm *vm);
+
 #endif

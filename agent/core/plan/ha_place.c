@@ -224,19 +224,48 @@ static const char *partner_host(const HaView *view, const HaConfigVm *partner, c
     return planned ? planned : ha_promises_expected_on(view, partner, ha_view_where(view, partner->name));
 }
 
+/* The memory of @vm, and of the VMs that Pacemaker takes along with it. */
+static guint64 colocated_mib(const HaView *view, const HaConfigVm *vm, const HaPromises *promises)
+{
+    const char *here = ha_view_where(view, vm->name).node;
+    guint64 mem_mib = ha_view_vm_mem_mib(view, vm->name);
+    for (guint i = 0; i < vm->couplings->len; i++) {
+        const HaConfigCoupling *coupling = vm->couplings->pdata[i];
+        const HaConfigVm *partner =
+            coupling->kind == HA_COUPLING_WITH ? ha_config_find_vm(view->config, coupling->other) : NULL;
+        if (partner && g_strcmp0(partner_host(view, partner, promises), here) == 0)
+            mem_mib += ha_view_vm_mem_mib(view, partner->name);
+    }
+    return mem_mib;
+}
+
+/* Pacemaker restarts a partner that is ordered after a resource. That must be permitted: by the plan, which then moves
+ * the partner too, or by the drain of its host. */
+static gboolean can_follow(const HaView *view, const HaConfigVm *partner, const HaPromises *promises)
+{
+    HaBlock block = ha_plan_movable(view, partner->name, NULL);
+    if (block != HA_BLOCK_ORDERED || g_hash_table_contains(promises->coupled, partner->name))
+        return block == HA_BLOCK_NONE || block == HA_BLOCK_ORDERED;
+    const char *here = ha_view_where(view, partner->name).node;
+    const HaConfigNode *host = here ? ha_config_find_node(view->config, here) : NULL;
+    if (!host || ha_node_wish(host)->kind != HA_WISH_DRAIN || !ha_plan_leaves(view, partner, host))
+        return FALSE;
+    HaPermit permit = ha_wish_permit(ha_node_wish(host));
+    return ha_plan_may_restart(view, partner->name, &permit);
+}
+
 /* Pacemaker takes @partner along to @node. Returns: (transfer full) why that would fail, or NULL. */
 static char *follower_obstacle(const HaView *view, const HaConfigVm *vm, const HaConfigVm *partner, const char *node,
     Question question, const HaPromises *promises)
 {
     guint64 capacity;
-    if (ha_plan_movable(view, partner->name, NULL) != HA_BLOCK_NONE)
+    if (!can_follow(view, partner, promises))
         return g_strdup("cannot migrate live");
     const HaNeeds *needs = ha_view_needs(view, partner->definition);
     if (check_service(view, partner, ha_config_find_node(view->config, node), question, NULL) != HA_BLOCK_NONE ||
         check_host(view, partner->name, ha_view_report(view, node), needs, TRUE, NULL) != HA_BLOCK_NONE)
         return g_strdup_printf("cannot migrate to %s", node);
-    if (ha_view_vm_mem_mib(view, vm->name) + ha_view_vm_mem_mib(view, partner->name) >
-        free_mib(view, node, promises, &capacity))
+    if (colocated_mib(view, vm, promises) > free_mib(view, node, promises, &capacity))
         return g_strdup_printf("does not fit on %s too", node);
     return NULL;
 }
@@ -264,10 +293,7 @@ static HaBlock check_colocations(const HaView *view, const HaConfigVm *vm, const
         g_autofree char *obstacle = colocation_obstacle(view, vm, coupling, node, question, promises);
         if (!obstacle)
             continue;
-        g_autofree char *removal = ha_bar_removal(vm, &(HaConfigTie){.constraint = coupling->constraint});
-        set_detail(ret_detail,
-            g_strdup_printf("%s keeps it %s %s, which %s; run %s to remove the constraint", coupling->constraint,
-                coupling->kind == HA_COUPLING_WITH ? "with" : "away from", coupling->other, obstacle, removal));
+        set_detail(ret_detail, ha_bar_colocation(vm, coupling, obstacle));
         return HA_BLOCK_NODE_BANNED;
     }
     return HA_BLOCK_NONE;

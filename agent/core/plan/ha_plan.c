@@ -34,14 +34,6 @@ gboolean ha_plan_can_leave(const HaView *view, const char *vm)
     return block == HA_BLOCK_NONE || (ha_block_restart_helps(block) && ha_plan_may_restart(view, vm, NULL));
 }
 
-gboolean ha_plan_leaves(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
-{
-    const HaGroup *group = ha_config_group_of(view->config, vm);
-    return !node || !ha_node_wish(node)->hardware || !group ||
-           (group->alert == HA_ALERT_EVACUATE && group->evacuation != HA_EVACUATE_STOP &&
-               group->evacuation != HA_EVACUATE_NEVER);
-}
-
 /* ---- building a plan ---- */
 
 typedef struct {

@@ -55,3 +55,11 @@ gboolean ha_plan_may_restart(const HaView *view, const char *vm, const HaPermit 
     const HaGroup *group = known ? ha_config_find_group(view->config, known->group) : NULL;
     return ha_permit_restart(permit, vm) || (group && group->evacuation == HA_EVACUATE_LIVE_RESTART);
 }
+
+gboolean ha_plan_leaves(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
+{
+    const HaGroup *group = ha_config_group_of(view->config, vm);
+    return !node || !ha_node_wish(node)->hardware || !group ||
+           (group->alert == HA_ALERT_EVACUATE && group->evacuation != HA_EVACUATE_STOP &&
+               group->evacuation != HA_EVACUATE_NEVER);
+}

@@ -2,54 +2,36 @@
 #include "agent/io/cib/io_cib_coupling.h"
 
 #include "agent/core/model/ha_config.h"
+#include "agent/io/cib/io_cib_location.h"
+#include "agent/io/cib/io_cib_pairs.h"
 #include "agent/local/io_cib_history.h"
 #include "agent/local/io_cib_xml.h"
 
-static HaConfigVm *vm_of(GHashTable *vms, const xmlNode *constraint, const char *end)
-{
-    const char *id = io_xml_attr(constraint, end);
+/* A resource that a constraint names, or that shares a Pacemaker group with one. */
+typedef struct {
+    const char *id;
+    HaConfigVm *vm;           /* nullable */
+    const xmlNode *xml;       /* nullable: of a resource that is not a VM */
+    const xmlNode *primitive; /* nullable: that resource, or the last of its group; a clone has none */
+    const char *node;         /* nullable: where that primitive is active */
+    GArray *with, *after;     /* Link: the resources that have to move with it, and those that it starts after */
+    GArray *followers;        /* Link: dependents that move with it, but have no say in where it runs */
+} Resource;
 
-    return id ? g_hash_table_lookup(vms, id) : NULL;
-}
+typedef struct {
+    Resource *to;
+    const char *constraint; /* NULL within a group */
+} Link;
 
-static gboolean is_default(const xmlNode *constraint, const char *name, const char *value)
-{
-    return !io_xml_attr(constraint, name) || io_xml_attr_is(constraint, name, value);
-}
+typedef struct {
+    const xmlNode *cib;
+    GHashTable *vms;
+    GHashTable *resources; /* id -> Resource, owned */
+    GPtrArray *named;      /* Resource*: the VMs among them */
+    GHashTable *located;   /* id -> HaConfigVm, owned: holds the location constraints of each of the others */
+} Graph;
 
-/* Returns: the score of a mandatory colocation by host, else 0. */
-static gint mandatory_score(const xmlNode *colocation)
-{
-    const char *text = io_xml_attr(colocation, "score");
-    gint score = text ? io_xml_score(text) : 0;
-
-    return ABS(score) >= IO_CIB_INFINITY && is_default(colocation, "node-attribute", "#uname") ? score : 0;
-}
-
-static void read_colocation(const xmlNode *colocation, GHashTable *vms)
-{
-    HaConfigVm *one = vm_of(vms, colocation, "rsc"), *other = vm_of(vms, colocation, "with-rsc");
-    gint score = mandatory_score(colocation);
-
-    if (!one || !other || one == other || !score)
-        return;
-    HaCouplingKind kind = score > 0 ? HA_COUPLING_WITH : HA_COUPLING_APART;
-    ha_config_vm_couple(one, kind, io_xml_attr(colocation, "id"), other->name);
-    ha_config_vm_couple(other, kind, io_xml_attr(colocation, "id"), one->name);
-}
-
-/* Returns: borrowed, nullable: the primitive that @id names, or that starts last in the group @id. */
-static const xmlNode *primitive_of(const xmlNode *resources, const char *id)
-{
-    const xmlNode *found = io_xml_find(resources, "primitive", "id", id);
-
-    for (const xmlNode *group = io_xml_child(resources, "group"); group && !found; group = io_xml_next(group, "group"))
-        for (const xmlNode *member = io_xml_child(group, "primitive"); member;
-             member = io_xml_next(member, "primitive"))
-            if (io_xml_attr_is(group, "id", id) || io_xml_attr_is(member, "id", id))
-                found = member;
-    return found;
-}
+/* ---- resources ---- */
 
 /* Returns: borrowed, nullable. */
 static const char *host_of(const xmlNode *cib, const char *id)
@@ -71,55 +53,234 @@ static const char *host_of(const xmlNode *cib, const char *id)
     return NULL;
 }
 
-static gboolean are_colocated(const xmlNode *constraints, const char *one, const char *other)
+/* Returns: borrowed, nullable: a resource at the top level, or in a group. */
+static const xmlNode *find_resource(const xmlNode *parent, const char *id)
 {
-    const xmlNode *it = io_xml_child(constraints, "rsc_colocation");
+    for (const xmlNode *child = io_xml_child(parent, NULL); child; child = io_xml_next(child, NULL)) {
+        if (io_xml_attr_is(child, "id", id))
+            return child;
+        const xmlNode *member = io_xml_is(child, "group") ? io_xml_find(child, "primitive", "id", id) : NULL;
+        if (member)
+            return member;
+    }
+    return NULL;
+}
 
-    for (; it; it = io_xml_next(it, "rsc_colocation"))
-        if (mandatory_score(it) > 0 && ((io_xml_attr_is(it, "rsc", one) && io_xml_attr_is(it, "with-rsc", other)) ||
-                                           (io_xml_attr_is(it, "rsc", other) && io_xml_attr_is(it, "with-rsc", one))))
+/* Its own meta attribute, or that of its template, of its group or of the defaults. Returns: borrowed, nullable. */
+static const char *meta_of(const Graph *graph, const Resource *resource, const char *name)
+{
+    const xmlNode *configuration = io_xml_child(graph->cib, "configuration"), *xml = resource->xml;
+    const char *template = io_xml_attr(xml, "template");
+    const xmlNode *owners[] = {
+        xml,
+        template ? io_xml_find(io_xml_child(configuration, "resources"), "template", "id", template) : NULL,
+        xml ? xml->parent : NULL,
+        io_xml_child(configuration, "rsc_defaults"),
+    };
+    const char *value = NULL;
+
+    for (gsize i = 0; !value && i < G_N_ELEMENTS(owners); i++)
+        value = io_xml_value(owners[i], "meta_attributes", name);
+    return value;
+}
+
+static void resource_free(Resource *resource)
+{
+    g_array_unref(resource->with);
+    g_array_unref(resource->after);
+    g_array_unref(resource->followers);
+    g_free(resource);
+}
+
+static void add_link(GArray *links, Resource *to, const char *constraint)
+{
+    Link link = {to, constraint};
+
+    g_array_append_val(links, link);
+}
+
+static Resource *add_resource(const Graph *graph, const char *id, const xmlNode *xml)
+{
+    Resource *resource = g_new(Resource, 1);
+
+    *resource = (Resource){id, g_hash_table_lookup(graph->vms, id), xml, io_xml_is(xml, "primitive") ? xml : NULL,
+        .with = g_array_new(FALSE, FALSE, sizeof(Link)), .after = g_array_new(FALSE, FALSE, sizeof(Link)),
+        .followers = g_array_new(FALSE, FALSE, sizeof(Link))};
+    resource->node = resource->primitive ? host_of(graph->cib, id) : NULL;
+    g_hash_table_insert(graph->resources, (char *)id, resource);
+    if (resource->vm)
+        g_ptr_array_add(graph->named, resource);
+    else
+        g_hash_table_insert(graph->located, (char *)id, ha_config_vm_new(id));
+    return resource;
+}
+
+static void add_group(const Graph *graph, const xmlNode *xml)
+{
+    Resource *group = add_resource(graph, io_xml_attr(xml, "id"), xml);
+
+    for (const xmlNode *child = io_xml_child(xml, "primitive"); child; child = io_xml_next(child, "primitive")) {
+        const char *id = io_xml_attr(child, "id");
+        if (!id || g_hash_table_contains(graph->vms, id) || g_hash_table_contains(graph->resources, id))
+            continue;
+        Resource *member = add_resource(graph, id, child);
+        add_link(group->with, member, NULL);
+        add_link(member->with, group, NULL);
+        group->primitive = child;
+        group->node = member->node ? member->node : group->node;
+    }
+}
+
+static Resource *resource_of(const Graph *graph, const char *id)
+{
+    if (g_hash_table_contains(graph->resources, id))
+        return g_hash_table_lookup(graph->resources, id);
+    const xmlNode *resources = io_xml_path(graph->cib, "configuration", "resources", NULL);
+    const xmlNode *xml = g_hash_table_contains(graph->vms, id) ? NULL : find_resource(resources, id);
+    const xmlNode *group = xml && io_xml_is(xml->parent, "group") ? xml->parent : xml;
+    const char *group_id = io_xml_is(group, "group") ? io_xml_attr(group, "id") : NULL;
+    if (group_id && !g_hash_table_contains(graph->resources, group_id))
+        add_group(graph, group);
+    Resource *resource = g_hash_table_lookup(graph->resources, id);
+    return resource ? resource : add_resource(graph, id, xml);
+}
+
+/* ---- links ---- */
+
+/* Pacemaker stops a dependent without influence, rather than keep the primary where both can run. */
+static gboolean has_influence(const Graph *graph, const IoCibPair *pair, const Resource *dependent)
+{
+    const char *influence = io_xml_attr(pair->constraint, "influence");
+
+    if (dependent->vm)
+        return TRUE;
+    influence = influence ? influence : meta_of(graph, dependent, "critical");
+    return !influence || io_xml_true(influence);
+}
+
+static void link_pair(const Graph *graph, const IoCibPair *pair)
+{
+    Resource *dependent = resource_of(graph, pair->dependent), *primary = resource_of(graph, pair->primary);
+    const char *constraint = io_xml_attr(pair->constraint, "id");
+
+    if (pair->kind != IO_CIB_PAIR_APART)
+        add_link(pair->kind == IO_CIB_PAIR_WITH ? dependent->with : dependent->after, primary, constraint);
+    if (pair->kind == IO_CIB_PAIR_WITH)
+        add_link(has_influence(graph, pair, dependent) ? primary->with : primary->followers, dependent, constraint);
+}
+
+/* A resource that is stopped passes nothing on, and neither does a clone. */
+static gboolean passes_on(const Resource *resource)
+{
+    return resource->vm ? resource->vm->wanted_running : resource->node != NULL;
+}
+
+/* Returns: (transfer full) Link: all that @start reaches, each with the constraint by which that path leaves @start. */
+static GArray *reach(const Resource *start, gboolean by_order)
+{
+    GArray *reached = g_array_new(FALSE, FALSE, sizeof(Link));
+    g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+
+    g_hash_table_add(seen, (Resource *)start);
+    for (guint i = 0; i <= reached->len; i++) {
+        Link from = i ? g_array_index(reached, Link, i - 1) : (Link){(Resource *)start, NULL};
+        const GArray *links = by_order ? from.to->after : from.to->with;
+        for (guint j = 0; (!i || passes_on(from.to)) && j < links->len; j++) {
+            const Link *link = &g_array_index(links, Link, j);
+            if (g_hash_table_add(seen, link->to))
+                add_link(reached, link->to, i ? from.constraint : link->constraint);
+        }
+    }
+    return reached;
+}
+
+static gboolean has_link(const GArray *links, const Resource *to)
+{
+    for (guint i = 0; i < links->len; i++)
+        if (g_array_index(links, Link, i).to == to)
             return TRUE;
     return FALSE;
 }
 
-/* Without symmetry, the stop of the first resource leaves the second running. */
-static gboolean restarts_follower(const xmlNode *order)
-{
-    const char *score = io_xml_attr(order, "score"), *symmetrical = io_xml_attr(order, "symmetrical");
+/* ---- couplings ---- */
 
-    return is_default(order, "kind", "Mandatory") && (!score || io_xml_score(score)) &&
-           (!symmetrical || io_xml_true(symmetrical)) && is_default(order, "first-action", "start") &&
-           is_default(order, "then-action", "start");
+/* @holds: its location constraints and its stickiness count for the VM. */
+static void couple_resource(const Graph *graph, HaConfigVm *vm, HaCouplingKind kind, const Link *link, gboolean holds)
+{
+    const Resource *resource = link->to;
+    const HaConfigVm *located = g_hash_table_lookup(graph->located, resource->id);
+    const char *managed = meta_of(graph, resource, "is-managed");
+    HaConfigCoupling *coupling = ha_config_vm_couple(vm, kind, link->constraint, resource->id);
+
+    coupling->node = g_strdup(resource->node);
+    coupling->unmanaged = (managed && !io_xml_true(managed)) || io_xml_true(meta_of(graph, resource, "maintenance"));
+    if (!holds)
+        return;
+    coupling->sticky = io_xml_score(meta_of(graph, resource, "resource-stickiness")) >= IO_CIB_INFINITY;
+    coupling->banned = g_ptr_array_ref(located->banned);
+    coupling->tied = g_ptr_array_ref(located->tied);
+}
+
+/* A primary is placed first, and so makes way for a VM's pin. A dependent that cannot leave keeps the VM away. */
+static void couple_apart(const Graph *graph, const IoCibPair *pair)
+{
+    Resource *dependent = resource_of(graph, pair->dependent), *primary = resource_of(graph, pair->primary);
+    const char *constraint = io_xml_attr(pair->constraint, "id");
+
+    if (dependent->vm && primary->vm) {
+        ha_config_vm_couple(dependent->vm, HA_COUPLING_APART, constraint, primary->vm->name);
+        ha_config_vm_couple(primary->vm, HA_COUPLING_APART, constraint, dependent->vm->name);
+    } else if (dependent->vm) {
+        couple_resource(graph, dependent->vm, HA_COUPLING_APART_RESOURCE, &(Link){primary, constraint}, FALSE);
+    } else if (primary->vm && has_influence(graph, pair, dependent)) {
+        couple_resource(graph, primary->vm, HA_COUPLING_APART_RESOURCE, &(Link){dependent, constraint}, TRUE);
+    }
 }
 
 /* The live migration of a first resource, such as another VM, restarts nothing. */
-static void read_order(const xmlNode *cib, const xmlNode *order, GHashTable *vms)
+static gboolean moves_by_restart(const Resource *resource)
 {
-    HaConfigVm *vm = vm_of(vms, order, "then");
-    const char *first = io_xml_attr(order, "first");
+    return resource->primitive && !io_xml_true(io_xml_value(resource->primitive, "meta_attributes", "allow-migrate"));
+}
 
-    if (!vm || !first || vm_of(vms, order, "first") || !restarts_follower(order))
-        return;
-    const xmlNode *primitive = primitive_of(io_xml_path(cib, "configuration", "resources", NULL), first);
-    const char *id = primitive ? io_xml_attr(primitive, "id") : NULL;
-    if (!id || io_xml_true(io_xml_value(primitive, "meta_attributes", "allow-migrate")))
-        return;
-    gboolean on_top = are_colocated(order->parent, first, io_xml_attr(order, "then"));
-    ha_config_vm_couple(vm, on_top ? HA_COUPLING_ON_TOP : HA_COUPLING_AFTER, io_xml_attr(order, "id"), first)->node =
-        g_strdup(host_of(cib, id));
+static void couple_reached(const Graph *graph, const Resource *start)
+{
+    g_autoptr(GArray) with = reach(start, FALSE), after = reach(start, TRUE);
+
+    for (guint i = 0; i < after->len; i++) {
+        const Link *link = &g_array_index(after, Link, i);
+        if (!moves_by_restart(link->to))
+            continue;
+        gboolean on_top = has_link(with, link->to) || has_link(start->followers, link->to);
+        HaCouplingKind kind = on_top ? HA_COUPLING_ON_TOP : HA_COUPLING_AFTER;
+        ha_config_vm_couple(start->vm, kind, link->constraint, link->to->id)->node = g_strdup(link->to->node);
+    }
+    for (guint i = 0; i < with->len; i++) {
+        const Link *link = &g_array_index(with, Link, i);
+        if (link->to->vm)
+            ha_config_vm_couple(start->vm, HA_COUPLING_WITH, link->constraint, link->to->vm->name);
+        else if (link->to->node || !link->to->primitive)
+            couple_resource(graph, start->vm, HA_COUPLING_WITH_RESOURCE, link, TRUE);
+    }
 }
 
 void io_cib_coupling_decode(const xmlNode *cib, GHashTable *vms)
 {
-    const xmlNode *constraint = io_xml_child(io_xml_path(cib, "configuration", "constraints", NULL), NULL);
+    g_autoptr(GArray) pairs = io_cib_pairs_read(cib, vms);
+    g_autoptr(GHashTable) resources =
+        g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)resource_free);
+    g_autoptr(GHashTable) located =
+        g_hash_table_new_full(g_str_hash, g_str_equal, NULL, (GDestroyNotify)ha_config_vm_free);
+    g_autoptr(GPtrArray) named = g_ptr_array_new();
+    const Graph graph = {cib, vms, resources, named, located};
 
-    for (; constraint; constraint = io_xml_next(constraint, NULL)) {
-        const char *id = io_xml_attr(constraint, "id");
-        if (!id || g_str_has_prefix(id, "hactl-"))
-            continue;
-        if (io_xml_is(constraint, "rsc_colocation"))
-            read_colocation(constraint, vms);
-        else if (io_xml_is(constraint, "rsc_order"))
-            read_order(cib, constraint, vms);
-    }
+    for (guint i = 0; i < pairs->len; i++)
+        link_pair(&graph, &g_array_index(pairs, IoCibPair, i));
+    if (named->len && g_hash_table_size(located))
+        io_cib_location_decode(cib, located);
+    for (guint i = 0; i < named->len; i++)
+        couple_reached(&graph, named->pdata[i]);
+    for (guint i = 0; i < pairs->len; i++)
+        if (g_array_index(pairs, IoCibPair, i).kind == IO_CIB_PAIR_APART)
+            couple_apart(&graph, &g_array_index(pairs, IoCibPair, i));
 }

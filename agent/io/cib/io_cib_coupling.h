@@ -10,7 +10,8 @@
  * io_cib_coupling_decode - fill in each VM's couplings.
  * @cib: borrowed. @vms: resource's id -> HaConfigVm, both borrowed; only looked up.
  *
- * Only constraints that name two resources are read, not resource sets or tags. Clones are left to io_cib_clone.h.
+ * Chains of colocations, and of orders, are followed: a VM is coupled to every resource in them, by the constraint that
+ * names the VM. Orders with clones are left to io_cib_clone.h.
  */
 void io_cib_coupling_decode(const xmlNode *cib, GHashTable *vms);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_config.h"
+#include "agent/io/cib/io_cib_pairs.h"
 #include "agent/io/cib/io_cib_rule.h"
 #include "agent/local/io_cib_xml.h"
 
@@ -48,9 +49,9 @@ static void add_matching(const Location *it, const char *pattern)
     gboolean inverted = *pattern == '!';
     if (regcomp(&regex, pattern + inverted, REG_EXTENDED | REG_NOSUB) != 0)
         return; /* Pacemaker passes it over as well */
-    const xmlNode *primitive = io_xml_child(io_xml_path(it->cib, "configuration", "resources", NULL), "primitive");
-    for (; primitive; primitive = io_xml_next(primitive, "primitive")) {
-        const char *id = io_xml_attr(primitive, "id");
+    const xmlNode *resource = io_xml_child(io_xml_path(it->cib, "configuration", "resources", NULL), NULL);
+    for (; resource; resource = io_xml_next(resource, NULL)) {
+        const char *id = io_xml_attr(resource, "id");
         if (id && (regexec(&regex, id, 0, NULL, 0) == 0) != inverted)
             add_vm(it, id);
     }
@@ -63,10 +64,12 @@ static void find_meant(const Location *it)
     add_named(it, io_xml_attr(it->location, "rsc"));
     if (pattern)
         add_matching(it, pattern);
-    const xmlNode *set = io_xml_child(it->location, "resource_set");
-    for (; set; set = io_xml_next(set, "resource_set"))
-        for (const xmlNode *ref = io_xml_child(set, "resource_ref"); ref; ref = io_xml_next(ref, "resource_ref"))
-            add_named(it, io_xml_attr(ref, "id"));
+}
+
+static void add_set(const Location *it, const xmlNode *set)
+{
+    for (const xmlNode *ref = io_xml_child(set, "resource_ref"); ref; ref = io_xml_next(ref, "resource_ref"))
+        add_named(it, io_xml_attr(ref, "id"));
 }
 
 /* ---- what it says ---- */
@@ -141,23 +144,42 @@ static gboolean take_pin(const Location *it)
     return TRUE;
 }
 
-static void decode(const Location *it)
+/* @set: nullable; its role and score replace those of the constraint. */
+static void tie_meant(const Location *it, const xmlNode *set)
 {
-    const char *node = io_xml_attr(it->location, "node"), *id = io_xml_attr(it->location, "id");
+    const char *node = io_xml_attr(it->location, "node");
     const xmlNode *rule = io_xml_child(it->location, "rule");
-    if (take_pin(it) || !is_of_running(it->location) || (rule && id && g_str_has_prefix(id, "hactl-")))
+    if (!is_of_running(io_xml_attr(set, "role") ? set : it->location))
         return;
-    find_meant(it);
     if (node)
-        tie_all(it, node, io_xml_attr(it->location, "score"), (IoCibRuleTime){0});
+        tie_all(it, node, io_xml_attr(io_xml_attr(set, "score") ? set : it->location, "score"), (IoCibRuleTime){0});
     for (; rule; rule = io_xml_next(rule, "rule"))
         if (is_of_running(rule))
             ask_rule(it, rule);
 }
 
-static gboolean is_mandatory(const xmlNode *constraint)
+static void decode(const Location *it)
 {
-    const char *score = io_xml_attr(constraint, "score"), *kind = io_xml_attr(constraint, "kind");
+    const char *id = io_xml_attr(it->location, "id");
+    const xmlNode *set = io_xml_child(it->location, "resource_set");
+    if (take_pin(it) || (io_xml_child(it->location, "rule") && id && g_str_has_prefix(id, "hactl-")))
+        return;
+    find_meant(it);
+    if (!set)
+        tie_meant(it, NULL);
+    for (; set; set = io_xml_next(set, "resource_set")) {
+        g_ptr_array_set_size(it->meant, 0);
+        add_set(it, io_cib_pairs_set(set));
+        tie_meant(it, io_cib_pairs_set(set));
+    }
+}
+
+/* @element: the constraint, or one of its sets that has a score or kind of its own. */
+static gboolean is_mandatory(const xmlNode *constraint, const xmlNode *element)
+{
+    const char *score = io_xml_attr(element, "score"), *kind = io_xml_attr(element, "kind");
+    if (element != constraint && !score && !kind)
+        return FALSE;
     if (io_xml_is(constraint, "rsc_colocation"))
         return !score || ABS(io_xml_score(score)) >= IO_CIB_INFINITY;
     return io_xml_is(constraint, "rsc_order") &&
@@ -166,13 +188,17 @@ static gboolean is_mandatory(const xmlNode *constraint)
 
 static void decode_coupling(const Location *it)
 {
-    static const char *const ends[] = {"with-rsc", "first", "then"};
+    static const char *const ends[] = {"rsc", "with-rsc", "first", "then"};
     const char *id = io_xml_attr(it->location, "id");
-    if (!id || g_str_has_prefix(id, "hactl-") || !is_mandatory(it->location))
+    const xmlNode *set = io_xml_child(it->location, "resource_set");
+    if (!id || g_str_has_prefix(id, "hactl-"))
         return;
-    find_meant(it);
-    for (gsize i = 0; i < G_N_ELEMENTS(ends); i++)
+    gboolean mandatory = is_mandatory(it->location, it->location);
+    for (gsize i = 0; mandatory && i < G_N_ELEMENTS(ends); i++)
         add_named(it, io_xml_attr(it->location, ends[i]));
+    for (; set; set = io_xml_next(set, "resource_set"))
+        if (mandatory || is_mandatory(it->location, io_cib_pairs_set(set)))
+            add_set(it, io_cib_pairs_set(set));
     for (guint i = 0; i < it->meant->len; i++)
         ((HaConfigVm *)it->meant->pdata[i])->coupled = TRUE;
 }

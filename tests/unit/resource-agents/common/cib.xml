@@ -26,9 +26,13 @@
       <rsc_location id="by-tag" rsc="some" node="node2" score="-INFINITY"/>
       <rsc_location id="by-template" rsc="hactl-group-web" node="node2" score="-INFINITY"/>
       <rsc_location id="by-name" rsc="vm1" node="node2" score="-INFINITY"/>
+      <rsc_location id="by-set" node="node2" score="-INFINITY">
+        <resource_set id="set"><resource_ref id="vm1"/><resource_ref id="others"/></resource_set>
+      </rsc_location>
     </constraints>
     <tags>
       <tag id="some"><obj_ref id="vm1"/><obj_ref id="vm2"/></tag>
+      <tag id="others"><obj_ref id="vm3"/></tag>
     </tags>
   </configuration>
   <status>

@@ -147,9 +147,9 @@ static void the_excerpt_says_the_same(void **state)
         const char *vm, *target, *pin, *against;
         gboolean standby;
     } rows[] = {
-        {"vm1", "node2", "node2", "by-tag by-template by-name fan ", FALSE},
+        {"vm1", "node2", "node2", "by-tag by-template by-name by-set fan ", FALSE},
         {"vm2", "node2", NULL, "by-tag fan ", FALSE},
-        {"vm3", "node2", NULL, "fan ", FALSE},
+        {"vm3", "node2", NULL, "by-set fan ", FALSE},
         {"vm1", "node1", "node2", NULL, TRUE},
         {"vm1", "node3", "node2", NULL, TRUE},
         {"vm9", "node9", NULL, NULL, FALSE},
