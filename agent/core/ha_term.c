@@ -5,6 +5,7 @@
 #include "agent/core/ha_leader.h"
 
 #define TERM_PAUSE_MS 2000
+#define TERM_ANSWER_MS 2000 /* after this, the CIB that shows the term counts as the answer to its write */
 
 void ha_term_repeat_notes(HaCore *core, GPtrArray *effects)
 {
@@ -43,15 +44,34 @@ static gboolean introduced(HaCore *core, GPtrArray *effects)
     return FALSE;
 }
 
-void ha_term_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
+static void begin_term(HaCore *core, GPtrArray *effects)
 {
     core->term_effect = 0;
-    if (event->outcome != HA_DONE_OK)
-        return;
     core->my_term = core->term_asked; /* the CIB that shows it may have come first */
     core->term_seen = MAX(core->term_seen, core->my_term);
     ha_term_repeat_notes(core, effects); /* who joined while nobody led heard nothing */
     introduce(core, effects);
+}
+
+void ha_term_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
+{
+    if (event->outcome == HA_DONE_OK)
+        begin_term(core, effects);
+    else
+        core->term_effect = 0;
+}
+
+/* If the answer is lost, nobody would lead until the write has timed out. */
+static void recognize_term(HaCore *core, GPtrArray *effects)
+{
+    const HaView *view = core->view;
+    if (!core->term_effect || view->config->term != core->term_asked ||
+        g_strcmp0(view->config->term_owner, view->self) != 0)
+        return;
+    if (view->now_ms - core->term_tried_ms >= TERM_ANSWER_MS)
+        begin_term(core, effects);
+    else
+        ha_wake_at(core, core->term_tried_ms + TERM_ANSWER_MS);
 }
 
 /* ---- who leads ---- */
@@ -99,6 +119,7 @@ gboolean ha_term_lead(HaCore *core, GPtrArray *effects)
     if (!config || !config->quorate || core->view->awaited)
         return FALSE;
     core->term_seen = MAX(core->term_seen, config->term);
+    recognize_term(core, effects);
     gboolean ours = config->term == core->my_term && g_strcmp0(config->term_owner, core->view->self) == 0;
     /* While the CIB's picture lags behind the group, a newer term is heard first. Under the old one nobody would take
      * this core's notes in, not even itself: it would say them at every step. */

@@ -44,6 +44,32 @@ static void a_term_that_was_refused_is_not_hammered(void **state)
     bench_free(&bench);
 }
 
+static void a_term_whose_answer_is_lost_is_found_in_the_cib(void **state)
+{
+    for (guint own = 0; own < 2; own++) {
+        Bench bench = bench_new();
+        give_members(&bench, 3, TRUE);
+        give_config(&bench);
+        guint64 id = effect(&bench, HA_EFFECT_TERM)->id;
+        bench.world->config->term++;
+        g_free(bench.world->config->term_owner);
+        bench.world->config->term_owner = g_strdup(own ? "node1" : "node2");
+        give_config(&bench);
+        assert_true(!own || ha_core_next_deadline(bench.core) <= bench.now_ms + 2000);
+        bench.now_ms += 2000;
+        step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
+        assert_int_equal(notes_of(&bench, HA_NOTE_LEADER), own);
+        if (own) {
+            hear_leader(&bench);
+            give_done(&bench, id, HA_DONE_TIMED_OUT);
+            assert_null(effect(&bench, HA_EFFECT_TERM));
+            ask(&bench, HA_REQUEST_DRAIN, "node1", NULL);
+            assert_int_equal(effect(&bench, HA_EFFECT_CHANGE)->term, 1);
+        }
+        bench_free(&bench);
+    }
+}
+
 /* Until its word has come round, what the former leader said last may still be on its way. */
 static void a_term_begins_when_the_group_has_heard_of_it(void **state)
 {
@@ -345,6 +371,7 @@ int main(void)
         cmocka_unit_test(writes_bear_the_term_that_was_taken),
         cmocka_unit_test(a_lost_term_is_taken_anew),
         cmocka_unit_test(a_term_that_was_refused_is_not_hammered),
+        cmocka_unit_test(a_term_whose_answer_is_lost_is_found_in_the_cib),
         cmocka_unit_test(a_term_begins_when_the_group_has_heard_of_it),
         cmocka_unit_test(a_word_that_was_lost_is_said_again),
         cmocka_unit_test(who_comes_back_leads_when_it_knows_what_was_said),
