@@ -391,6 +391,11 @@ static char *movers(const Sim *sim, const GPtrArray *changes)
     return g_string_free(names, names->len == 0);
 }
 
+static gboolean may_stay(const Sim *sim, const SimVm *vm, guint node)
+{
+    return !sim->nodes[node].standby && sim_life_location(vm, node) != -SIM_INFINITY;
+}
+
 /* The predicate that a pin's write bears (io_cib_change.h). */
 static gboolean meets_migration(const Sim *sim, const GPtrArray *changes)
 {
@@ -401,6 +406,8 @@ static gboolean meets_migration(const Sim *sim, const GPtrArray *changes)
         const SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
         if (change->kind == HA_CHANGE_PIN_CLEAR && change->node &&
             sim->nodes[sim_find_node(sim, change->node)].state == HA_NODE_ONLINE)
+            return TRUE;
+        if (change->kind == HA_CHANGE_PIN_CLEAR && change->name && !may_stay(sim, vm, sim_find_node(sim, change->name)))
             return TRUE;
         gboolean keeps = change->kind == HA_CHANGE_PIN_SET && sim_find_node(sim, change->node) == vm->act_to;
         if (vm->act == SIM_ACT_MIGRATE_TO && !keeps && sim->now_ms - vm->act_since_ms >= RECORDED_MS)

@@ -309,7 +309,8 @@ typedef enum {
     HA_CHANGE_PIN_SET,       /* vm, node, value = hactl-move's text; mode RESTART also sets allow-migrate=false;
                                 name, nullable: ha_mark_format(), for a mark instead of a pin */
     HA_CHANGE_PIN_CLEAR,     /* vm: the pin or mark, hactl-move, and allow-migrate=false if it was ours; node, nullable: only
-                                while that one is not online */
+                                while that one is not online; name, nullable: only while that host is not in standby, not
+                                shutting down, and not banned for the VM */
     HA_CHANGE_HOME_SET,      /* vm, node */
     HA_CHANGE_HOME_CLEAR,    /* vm */
     HA_CHANGE_WISH_SET,      /* node, value = ha_wish_format(); and #health-hactl = HA_SCORE_REPEL for a drain */

@@ -10,6 +10,7 @@
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/model/ha_mover.h"
+#include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_drain.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -25,11 +26,14 @@
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
+#define TAKEOVER_PATIENCE_MS 20000 /* an idle Pacemaker that has not begun to migrate a VM by then is not about to */
+
 typedef struct {
     char *name;
     gint64 blocked_since_ms;                /* its failed move was first seen; 0 none */
     gint64 half_since_ms;                   /* half of it arrives from nowhere; 0 none */
     gint64 idle_pin_since_ms;               /* pinned with nothing in flight in the cluster, since; 0 not */
+    gint64 unmark_since_ms;                 /* its mark is to be removed, since; 0 not */
     gint64 cancel_sent_ms, cleanup_sent_ms; /* 0 never */
     char *cleaned_key;                      /* the failure that was cleaned up last; NULL none */
     char *cancel_node;                      /* we asked for its migration's end there; NULL not */
@@ -183,9 +187,55 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
 
 /* ---- one state each ---- */
 
+/* Returns: nullable; the host from which a standby or ban would make Pacemaker migrate @vm to its mark's target. */
+static const char *takeover_source(const HaView *view, const HaConfigVm *vm)
+{
+    const char *source = NULL;
+    if (!vm->mark.id || !vm->managed || !vm->wanted_running || !ha_bar_is_open(view, vm, vm->pin))
+        return NULL;
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        if (place->failed_migrate_to)
+            return NULL; /* Pacemaker leaves a blocked VM alone */
+        const HaConfigNode *node = place->active ? ha_config_find_node(view->config, place->node) : NULL;
+        if (node && node->state == HA_NODE_ONLINE && strcmp(place->node, vm->pin) != 0)
+            source = place->node;
+    }
+    return source;
+}
+
+static gboolean must_leave(const HaView *view, const HaConfigVm *vm, const char *source)
+{
+    return ha_config_find_node(view->config, source)->standby ||
+           ha_bar_constraint(view, vm, source, FALSE, NULL) != HA_BLOCK_NONE;
+}
+
+/* The CIB shows a migrate_to only a moment after it has begun. So a mark stays while Pacemaker has a reason to begin
+ * one, and its removal fails if such a reason has come up since. Returns: (transfer full); NULL if it has to wait. */
+static HaChange *unpin_change(HaCore *core, const HaConfigVm *vm)
+{
+    const HaView *view = core->view;
+    Move *mark = move_of(core, vm->name);
+    const char *source = takeover_source(view, vm);
+    gboolean due = source && must_leave(view, vm, source);
+    if (!mark->unmark_since_ms || (due && core->acting))
+        mark->unmark_since_ms = view->now_ms;
+    gboolean patient = view->now_ms - mark->unmark_since_ms < TAKEOVER_PATIENCE_MS;
+    if (due && patient) {
+        ha_wake_at(core, mark->unmark_since_ms + TAKEOVER_PATIENCE_MS);
+        return NULL;
+    }
+    HaChange *change = ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL);
+    change->name = patient ? g_strdup(source) : NULL;
+    return change;
+}
+
 static void revoke_pin(Pass *pass, const HaConfigVm *vm, HaNoteKind kind, const char *text)
 {
-    g_ptr_array_add(pass->due->revoke, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
+    HaChange *change = unpin_change(pass->core, vm);
+    if (!change)
+        return;
+    g_ptr_array_add(pass->due->revoke, change);
     if (!ha_move_kept_is_reported(pass->core, vm))
         g_ptr_array_add(pass->due->revoke_notes, ha_move_note(pass->core, kind, vm, text));
 }
@@ -470,6 +520,8 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
         mark->idle_pin_since_ms = 0;
     if (state != HA_MOVE_BLOCKED && state != HA_MOVE_REVOKED)
         mark->blocked_since_ms = mark->half_since_ms = 0;
+    if (state != HA_MOVE_PINNED && state != HA_MOVE_BLOCKED && state != HA_MOVE_LOST)
+        mark->unmark_since_ms = 0;
 
     switch (state) {
     case HA_MOVE_PINNED:

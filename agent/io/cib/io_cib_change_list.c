@@ -39,6 +39,24 @@ static void add_away(GString *whole, const char *node)
         name);
 }
 
+#define IS_STANDBY                                                                                                     \
+    "@name='standby' and contains(' true on yes y 1 ', concat(' ', translate(@value, 'TRUEONYS', 'trueonys'), ' '))"
+
+/* Any of these makes Pacemaker migrate the VM from @node, and it records that only after it has begun. */
+static void add_may_stay(GString *whole, const char *vm, const char *node)
+{
+    g_autofree char *id = io_xml_quote(vm), *name = io_xml_quote(node);
+    g_autofree char *transient =
+        g_strdup_printf("status/node_state[@uname=%s]/transient_attributes/instance_attributes/nvpair", name);
+    g_string_append_printf(whole, "[not(%s[" IS_STANDBY " or @name='shutdown' and @value!='0'])]", transient);
+    g_string_append_printf(whole,
+        "[%s[@name='standby'] or not(configuration/nodes/node[@uname=%s]/instance_attributes/nvpair[" IS_STANDBY "])]",
+        transient, name);
+    g_string_append_printf(whole,
+        "[not(configuration/constraints/rsc_location[@rsc=%s and @node=%s][@score='-INFINITY' or @score<=-1000000])]",
+        id, name);
+}
+
 /* Pacemaker may have recovered a VM on @node since the leader found it empty. Standby could stop that VM. */
 static void add_empty(GString *whole, const char *node)
 {
@@ -60,6 +78,8 @@ char *io_cib_change_list_at_rest(const GPtrArray *changes, const char *condition
             add_migration(any, change);
         if (change->kind == HA_CHANGE_PIN_CLEAR && change->node)
             add_away(whole, change->node);
+        if (change->kind == HA_CHANGE_PIN_CLEAR && change->name)
+            add_may_stay(whole, change->vm, change->name);
         if (change->kind == HA_CHANGE_STANDBY_SET)
             add_empty(whole, change->node);
     }

@@ -15,6 +15,7 @@ gboolean io_cib_change_list_has(const GPtrArray *changes, HaChangeKind kind);
 
 /**
  * io_cib_change_list_at_rest - @condition, and that no VM whose pin is set or cleared has a migrate_to pending.
+ * It includes the conditions that the changes name themselves (HA_CHANGE_PIN_CLEAR).
  * @condition: XPath of <cib>.
  * Returns: (transfer full).
  */

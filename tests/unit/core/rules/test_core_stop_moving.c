@@ -379,6 +379,26 @@ static void only_a_vm_that_waits_for_a_slot_can_be_changed(void **state)
     }
 }
 
+static void a_mark_waits_for_pacemaker_but_not_forever(void **state)
+{
+    for (guint standby = 0; standby < 2; standby++) {
+        Bench bench = bench_moving(COPYING);
+        fixture_node(bench.world, "node1")->standby = standby;
+        give_config(&bench);
+        enter(&bench, FAILED);
+        reports(&bench);
+        if (standby) {
+            pass(&bench, 19000);
+            bench.now_ms += 1000;
+            step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
+        }
+        const HaChange *clear = change(&bench, HA_CHANGE_PIN_CLEAR);
+        assert_non_null(clear);
+        assert_int_equal(g_strcmp0(clear->name, standby ? NULL : "node1"), 0);
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -396,6 +416,7 @@ int main(void)
         cmocka_unit_test(a_stop_on_the_target_does_not_begin_the_evacuation_again),
         cmocka_unit_test(a_command_that_changes_a_queued_vm_keeps_it_in_the_queue),
         cmocka_unit_test(only_a_vm_that_waits_for_a_slot_can_be_changed),
+        cmocka_unit_test(a_mark_waits_for_pacemaker_but_not_forever),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -132,6 +132,57 @@ static void test_lost_target_returns(void **state)
     }
 }
 
+#define NVPAIR(name, value) "<nvpair id='new' name='" name "' value='" value "'/>"
+#define PERMANENT(value)                                                                                               \
+    "//instance_attributes[@id='nodes-3']",                                                                            \
+        "<instance_attributes id='nodes-3'>" NVPAIR("standby", value) "</instance_attributes>"
+#define STATUS "<node_state id='3'><transient_attributes id='3'><instance_attributes id='status-3'>"
+#define TRANSIENT(name, value)                                                                                         \
+    "//node_state[@id='3']", STATUS NVPAIR(name, value) "</instance_attributes></transient_attributes></node_state>"
+#define LOCATION(vm, node, score)                                                                                      \
+    "//constraints",                                                                                                   \
+        "<constraints><rsc_location id='new' rsc='" vm "' node='" node "' score='" score "'/></constraints>"
+
+/* Pacemaker gets a reason to migrate vm1 from node3 while the removal of its pin is on its way. */
+static void test_source_closes(void **state)
+{
+    Lab *lab = *state;
+    static const struct {
+        const char *parent, *xml;
+        int rc;
+    } table[] = {
+        {PERMANENT("on"), -ENXIO},
+        {PERMANENT("True"), -ENXIO},
+        {TRANSIENT("standby", "yes"), -ENXIO},
+        {TRANSIENT("shutdown", "1700000005"), -ENXIO},
+        {LOCATION("vm1", "node3", "-INFINITY"), -ENXIO},
+        {LOCATION("vm1", "node3", "-1000000"), -ENXIO},
+        {PERMANENT("off"), pcmk_ok},
+        {TRANSIENT("standby", "no"), pcmk_ok},
+        {TRANSIENT("shutdown", "0"), pcmk_ok},
+        {LOCATION("vm1", "node3", "-50"), pcmk_ok},
+        {LOCATION("vm1", "node1", "-INFINITY"), pcmk_ok},
+        {LOCATION("vm2", "node3", "-INFINITY"), pcmk_ok},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
+        g_autoptr(GPtrArray) changes = ha_change_list_new();
+        HaChange *clear = ha_change_new(HA_CHANGE_PIN_CLEAR, "vm1", NULL, NULL);
+        clear->name = g_strdup("node3");
+        g_ptr_array_add(changes, clear);
+        g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+        xmlDoc *added = xmlReadDoc(BAD_CAST table[i].xml, NULL, NULL, 0);
+        assert_int_equal(
+            lab->cib->cmds->modify(lab->cib, table[i].parent, xmlDocGetRootElement(added), cib_sync_call | cib_xpath),
+            pcmk_ok);
+        xmlFreeDoc(added);
+        assert_int_equal(carry_out(lab, write), table[i].rc);
+        g_autoptr(HaConfig) config = decode(lab);
+        assert_int_equal(ha_config_find_vm(config, "vm1")->pin == NULL, table[i].rc == pcmk_ok);
+        assert_int_equal(lab->cib->cmds->remove(lab->cib, "//*[@id='new']", NULL, cib_sync_call | cib_xpath), pcmk_ok);
+        ha_config_free(apply(lab, ha_change_new(HA_CHANGE_PIN_SET, "vm1", "node2", NULL)));
+    }
+}
+
 /* Term 4 is not taken for term 45, nor the other way round. */
 static void test_term_prefix(void **state)
 {
@@ -190,6 +241,7 @@ int main(void)
         CASE(test_term_cache_lags),
         CASE(test_pin_meets_migration),
         CASE(test_lost_target_returns),
+        CASE(test_source_closes),
         CASE(test_term_prefix),
         CASE(test_first_term),
         CASE(test_guard_is_free),
