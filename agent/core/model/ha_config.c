@@ -82,6 +82,7 @@ static void coupling_free(HaConfigCoupling *coupling)
     g_free(coupling->constraint);
     g_free(coupling->other);
     g_free(coupling->node);
+    g_free(coupling->restarts);
     g_clear_pointer(&coupling->banned, g_ptr_array_unref);
     g_clear_pointer(&coupling->tied, g_ptr_array_unref);
     g_free(coupling);

@@ -150,6 +150,7 @@ typedef struct {
     GPtrArray *banned, *tied; /* nullable; HaConfigTie*, as in HaConfigVm */
     gboolean unmanaged;
     gboolean sticky; /* its stickiness is INFINITY */
+    char *restarts;  /* nullable: a VM that an order constraint restarts when the resource moves */
 } HaConfigCoupling;
 
 typedef struct {

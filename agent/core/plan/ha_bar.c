@@ -98,6 +98,8 @@ static char *resource_stays(const HaView *view, const HaConfigCoupling *coupling
         return g_strdup_printf("is unmanaged on %s", host->node);
     if (host->standby)
         return NULL;
+    if (coupling->restarts)
+        return g_strdup_printf("cannot move without a restart of %s", coupling->restarts);
     const HaConfigTie *tie = resource_tie(view, coupling->tied, host->node);
     if (tie)
         return g_strdup_printf("%s binds to %s", ha_bar_name(tie), host->node);

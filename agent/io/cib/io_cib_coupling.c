@@ -16,6 +16,7 @@ typedef struct {
     const char *node;         /* nullable: where that primitive is active */
     GArray *with, *after;     /* Link: the resources that have to move with it, and those that it starts after */
     GArray *followers;        /* Link: dependents that move with it, but have no say in where it runs */
+    GArray *restarts;         /* Link: the running VMs that Pacemaker restarts when it moves */
 } Resource;
 
 typedef struct {
@@ -89,6 +90,7 @@ static void resource_free(Resource *resource)
     g_array_unref(resource->with);
     g_array_unref(resource->after);
     g_array_unref(resource->followers);
+    g_array_unref(resource->restarts);
     g_free(resource);
 }
 
@@ -105,7 +107,7 @@ static Resource *add_resource(const Graph *graph, const char *id, const xmlNode 
 
     *resource = (Resource){id, g_hash_table_lookup(graph->vms, id), xml, io_xml_is(xml, "primitive") ? xml : NULL,
         .with = g_array_new(FALSE, FALSE, sizeof(Link)), .after = g_array_new(FALSE, FALSE, sizeof(Link)),
-        .followers = g_array_new(FALSE, FALSE, sizeof(Link))};
+        .followers = g_array_new(FALSE, FALSE, sizeof(Link)), .restarts = g_array_new(FALSE, FALSE, sizeof(Link))};
     resource->node = resource->primitive ? host_of(graph->cib, id) : NULL;
     g_hash_table_insert(graph->resources, (char *)id, resource);
     if (resource->vm)
@@ -175,8 +177,14 @@ static gboolean passes_on(const Resource *resource)
     return resource->vm ? resource->vm->wanted_running : resource->node != NULL;
 }
 
+typedef enum {
+    BY_ORDER,
+    BY_COLOCATION,
+    BY_MOVE, /* by colocations, also those without influence */
+} Path;
+
 /* Returns: (transfer full) Link: all that @start reaches, each with the constraint by which that path leaves @start. */
-static GArray *reach(const Resource *start, gboolean by_order)
+static GArray *reach(const Resource *start, Path path)
 {
     GArray *reached = g_array_new(FALSE, FALSE, sizeof(Link));
     g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
@@ -184,9 +192,11 @@ static GArray *reach(const Resource *start, gboolean by_order)
     g_hash_table_add(seen, (Resource *)start);
     for (guint i = 0; i <= reached->len; i++) {
         Link from = i ? g_array_index(reached, Link, i - 1) : (Link){(Resource *)start, NULL};
-        const GArray *links = by_order ? from.to->after : from.to->with;
-        for (guint j = 0; (!i || passes_on(from.to)) && j < links->len; j++) {
-            const Link *link = &g_array_index(links, Link, j);
+        const GArray *links = path == BY_ORDER ? from.to->after : from.to->with;
+        guint n = links->len + (path == BY_MOVE ? from.to->followers->len : 0);
+        for (guint j = 0; (!i || passes_on(from.to)) && j < n; j++) {
+            const Link *link = j < links->len ? &g_array_index(links, Link, j)
+                                              : &g_array_index(from.to->followers, Link, j - links->len);
             if (g_hash_table_add(seen, link->to))
                 add_link(reached, link->to, i ? from.constraint : link->constraint);
         }
@@ -202,16 +212,53 @@ static gboolean has_link(const GArray *links, const Resource *to)
     return FALSE;
 }
 
+/* The live migration of a first resource, such as another VM, restarts nothing. */
+static gboolean moves_by_restart(const Resource *resource)
+{
+    return resource->primitive && !io_xml_true(io_xml_value(resource->primitive, "meta_attributes", "allow-migrate"));
+}
+
+static void link_restarts(Resource *vm)
+{
+    g_autoptr(GArray) after = reach(vm, BY_ORDER);
+
+    for (guint i = 0; vm->vm->wanted_running && i < after->len; i++) {
+        Resource *first = g_array_index(after, Link, i).to;
+        if (first->node && moves_by_restart(first))
+            add_link(first->restarts, vm, NULL);
+    }
+}
+
+/* Returns: borrowed, nullable: a VM that a move of @resource restarts. The VMs that move with it do not count if
+ * @planned is one of them, since a plan treats their restarts like its own. */
+static const char *restarted_by(const Resource *resource, const Resource *planned)
+{
+    g_autoptr(GArray) moving = reach(resource, BY_MOVE);
+
+    add_link(moving, (Resource *)resource, NULL);
+    for (guint i = 0; i < moving->len; i++) {
+        const GArray *restarts = g_array_index(moving, Link, i).to->restarts;
+        for (guint j = 0; j < restarts->len; j++) {
+            const Resource *vm = g_array_index(restarts, Link, j).to;
+            if (!planned || (vm != planned && !has_link(moving, vm)))
+                return vm->vm->name;
+        }
+    }
+    return NULL;
+}
+
 /* ---- couplings ---- */
 
 /* @holds: its location constraints and its stickiness count for the VM. */
-static void couple_resource(const Graph *graph, HaConfigVm *vm, HaCouplingKind kind, const Link *link, gboolean holds)
+static void couple_resource(
+    const Graph *graph, const Resource *vm, HaCouplingKind kind, const Link *link, gboolean holds)
 {
     const Resource *resource = link->to;
     const HaConfigVm *located = g_hash_table_lookup(graph->located, resource->id);
     const char *managed = meta_of(graph, resource, "is-managed");
-    HaConfigCoupling *coupling = ha_config_vm_couple(vm, kind, link->constraint, resource->id);
+    HaConfigCoupling *coupling = ha_config_vm_couple(vm->vm, kind, link->constraint, resource->id);
 
+    coupling->restarts = g_strdup(restarted_by(resource, kind == HA_COUPLING_WITH_RESOURCE ? vm : NULL));
     coupling->node = g_strdup(resource->node);
     coupling->unmanaged = (managed && !io_xml_true(managed)) || io_xml_true(meta_of(graph, resource, "maintenance"));
     if (!holds)
@@ -231,21 +278,15 @@ static void couple_apart(const Graph *graph, const IoCibPair *pair)
         ha_config_vm_couple(dependent->vm, HA_COUPLING_APART, constraint, primary->vm->name);
         ha_config_vm_couple(primary->vm, HA_COUPLING_APART, constraint, dependent->vm->name);
     } else if (dependent->vm) {
-        couple_resource(graph, dependent->vm, HA_COUPLING_APART_RESOURCE, &(Link){primary, constraint}, FALSE);
+        couple_resource(graph, dependent, HA_COUPLING_APART_RESOURCE, &(Link){primary, constraint}, FALSE);
     } else if (primary->vm && has_influence(graph, pair, dependent)) {
-        couple_resource(graph, primary->vm, HA_COUPLING_APART_RESOURCE, &(Link){dependent, constraint}, TRUE);
+        couple_resource(graph, primary, HA_COUPLING_APART_RESOURCE, &(Link){dependent, constraint}, TRUE);
     }
-}
-
-/* The live migration of a first resource, such as another VM, restarts nothing. */
-static gboolean moves_by_restart(const Resource *resource)
-{
-    return resource->primitive && !io_xml_true(io_xml_value(resource->primitive, "meta_attributes", "allow-migrate"));
 }
 
 static void couple_reached(const Graph *graph, const Resource *start)
 {
-    g_autoptr(GArray) with = reach(start, FALSE), after = reach(start, TRUE);
+    g_autoptr(GArray) with = reach(start, BY_COLOCATION), after = reach(start, BY_ORDER);
 
     for (guint i = 0; i < after->len; i++) {
         const Link *link = &g_array_index(after, Link, i);
@@ -260,7 +301,12 @@ static void couple_reached(const Graph *graph, const Resource *start)
         if (link->to->vm)
             ha_config_vm_couple(start->vm, HA_COUPLING_WITH, link->constraint, link->to->vm->name);
         else if (link->to->node || !link->to->primitive)
-            couple_resource(graph, start->vm, HA_COUPLING_WITH_RESOURCE, link, TRUE);
+            couple_resource(graph, start, HA_COUPLING_WITH_RESOURCE, link, TRUE);
+    }
+    for (guint i = 0; i < start->followers->len; i++) {
+        const Link *link = &g_array_index(start->followers, Link, i);
+        if (restarted_by(link->to, start))
+            couple_resource(graph, start, HA_COUPLING_WITH_RESOURCE, link, FALSE);
     }
 }
 
@@ -278,6 +324,8 @@ void io_cib_coupling_decode(const xmlNode *cib, GHashTable *vms)
         link_pair(&graph, &g_array_index(pairs, IoCibPair, i));
     if (named->len && g_hash_table_size(located))
         io_cib_location_decode(cib, located);
+    for (guint i = 0; i < named->len; i++)
+        link_restarts(named->pdata[i]);
     for (guint i = 0; i < named->len; i++)
         couple_reached(&graph, named->pdata[i]);
     for (guint i = 0; i < pairs->len; i++)

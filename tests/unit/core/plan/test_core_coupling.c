@@ -171,7 +171,7 @@ static GPtrArray *ties_of(const char *nodes)
 static void a_vm_goes_only_where_its_resource_can_follow(void **state)
 {
     static const struct {
-        const char *to, *says, *banned, *tied;
+        const char *to, *says, *banned, *tied, *restarts;
         gboolean unmanaged, sticky, standby;
     } rows[] = {
         {"node3", .banned = "node2"},
@@ -182,6 +182,7 @@ static void a_vm_goes_only_where_its_resource_can_follow(void **state)
         {"node3", .tied = "node1", .banned = "node2", .standby = TRUE},
         {NULL, "which is unmanaged on node1", .unmanaged = TRUE},
         {NULL, "which has infinite stickiness on node1", .sticky = TRUE},
+        {NULL, "which cannot move without a restart of db", .restarts = "db"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(HaView) view = view_with("node2");
@@ -192,6 +193,7 @@ static void a_vm_goes_only_where_its_resource_can_follow(void **state)
         with->tied = ties_of(rows[i].tied);
         with->unmanaged = rows[i].unmanaged;
         with->sticky = rows[i].sticky;
+        with->restarts = g_strdup(rows[i].restarts);
         fixture_node(view, "node1")->standby = rows[i].standby;
         g_autoptr(HaPlan) plan = ha_plan_drain(view, &LIMITS, "node1", &(HaPermit){.restart = TRUE}, NULL);
         g_autofree char *way_out = ha_bar_way_out(view, vm);

@@ -58,6 +58,8 @@ static void describe(const HaConfigVm *vm, GString *text)
         g_string_append_printf(text, "%s%s %s %s%s%s%s%s", i ? ", " : "", it->constraint, kinds[it->kind], it->other,
             it->banned && it->banned->len ? " banned" : "", it->tied && it->tied->len ? " tied" : "",
             it->unmanaged ? " fixed" : "", it->sticky ? " fixed" : "");
+        if (it->restarts)
+            g_string_append_printf(text, " restarts %s", it->restarts);
     }
     if (vm->banned->len)
         g_string_append(text, "banned");
@@ -161,6 +163,20 @@ static void what_holds_a_colocated_resource_is_read(void **state)
     check(rows, G_N_ELEMENTS(rows));
 }
 
+static void the_vm_that_a_move_of_the_resource_restarts_is_read(void **state)
+{
+    static const Row rows[] = {
+        {WITH("a", "ip") ORDER("first='ip' then='b'", ""), "c with ip restarts b"},
+        {WITH("minor", "a") ORDER("first='minor' then='b'", ""), "c with minor restarts b"},
+        {WITH("a", "ip") PAIR("d", "minor", "ip", "INFINITY") ORDER("first='minor' then='b'", ""),
+            "c with ip restarts b"},
+        {WITH("ab", "ip") ORDER("first='ip' then='b'", ""), "c with ip, c with b"},
+        {WITH("a", "ip") ORDER("first='fs' then='b'", ""), "c with ip"},
+        {PAIR("c", "ip", "a", "-INFINITY") ORDER("first='ip' then='a'", ""), "o after ip, c apart ip restarts a"},
+    };
+    check(rows, G_N_ELEMENTS(rows));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -168,6 +184,7 @@ int main(void)
         cmocka_unit_test(order_sets_and_tags_become_pairs),
         cmocka_unit_test(a_location_set_has_its_own_score_and_role),
         cmocka_unit_test(what_holds_a_colocated_resource_is_read),
+        cmocka_unit_test(the_vm_that_a_move_of_the_resource_restarts_is_read),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
