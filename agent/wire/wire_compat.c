@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_control.h"
 
+#include "agent/wire/wire_block.h"
 #include "agent/wire/wire_outlook.h"
 #include "agent/wire/wire_result.h"
 
@@ -24,7 +25,13 @@ static const HaField compat_fields[] = {
 };
 static const HaRecord compat_record = {compat_fields, sizeof(HaCompat)};
 
-WireType wire_compat = {"compat", &compat_record, &hactl__compat__descriptor};
+static void put_case(WireArena *arena, gconstpointer object, gpointer out)
+{
+    wire_block_split(out);
+}
+
+static WireType wire_case = {NULL, &case_record, &hactl__compat_case__descriptor, .put = put_case};
+WireType wire_compat = {"compat", &compat_record, &hactl__compat__descriptor, .parts = {&wire_case}};
 
 static void put_ways(WireArena *arena, const GArray *ways, Hactl__Compat *message)
 {

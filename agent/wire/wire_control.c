@@ -5,6 +5,7 @@
 #include "agent/wire/wire_alert.h"
 
 #include "agent/core/ha_fence.h"
+#include "agent/wire/wire_block.h"
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_frame.h"
 #include "agent/wire/wire_job.h"
@@ -370,6 +371,7 @@ WireResult *wire_result_decode(const guint8 *data, gsize len, GError **error)
     g_autoptr(WireResult) result = (Hactl__Result *)wire_unpack("Result", &hactl__result__descriptor, data, len, error);
     if (result == NULL || !result_check(result, error))
         return NULL;
+    wire_block_join_all(result);
     if (result->apply)
         wire_apply_upgrade(result->apply);
     return g_steal_pointer(&result);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_control.h"
 
+#include "agent/wire/wire_block.h"
 #include "agent/wire/wire_outlook.h"
 #include "agent/wire/wire_result.h"
 
@@ -42,12 +43,20 @@ static const HaField plan_fields[] = {
 };
 static const HaRecord plan_record = {plan_fields, sizeof(HaPlan)};
 
-static void put_outlook(WireArena *arena, gconstpointer object, gpointer out)
+static void put_candidate(WireArena *arena, gconstpointer object, gpointer out)
 {
+    wire_block_split(out);
+}
+
+static void put_move(WireArena *arena, gconstpointer object, gpointer out)
+{
+    wire_block_split(out);
     ((Hactl__PlanMove *)out)->outlook = wire_outlook_put(arena, &((const HaPlanMove *)object)->outlook);
 }
 
-static WireType wire_move = {NULL, &move_record, &hactl__plan_move__descriptor, .put = put_outlook};
+static WireType wire_candidate = {NULL, &candidate_record, &hactl__candidate__descriptor, .put = put_candidate};
+static WireType wire_move = {
+    NULL, &move_record, &hactl__plan_move__descriptor, .put = put_move, .parts = {&wire_candidate}};
 WireType wire_plan = {"plan", &plan_record, &hactl__plan__descriptor, .parts = {&wire_move}};
 
 GBytes *wire_plan_build(const HaPlan *plan)

@@ -30,6 +30,7 @@
 #include "agent/core/rules/ha_move_problems.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
+#include "agent/wire/wire_block.h"
 #include "agent/wire/wire_job.h"
 #include "agent/wire/wire_task.h"
 #include "agent/wire/wire_text.h"
@@ -198,6 +199,7 @@ static void put_move(Builder *b, const HaMoveStatus *move, const HaWhere *where,
 {
     WIRE_SET(message, move, move->state);
     WIRE_SET(message, block, move->block);
+    wire_block_split(&message->base);
     message->move_to = (char *)(move->to != NULL ? move->to : where->incoming);
     if (move->state != HA_MOVE_NONE) {
         message->move_from = (char *)move->from;
