@@ -102,6 +102,14 @@ guint cli_track_count(const CliTrack *track, CliMoveState state)
     return n;
 }
 
+gboolean cli_track_moves_on(const CliTrack *track)
+{
+    for (guint i = 0; i < track->moves->len; i++)
+        if (((const CliTrackMove *)track->moves->pdata[i])->moves_on)
+            return TRUE;
+    return FALSE;
+}
+
 void cli_track_explain(CliTrack *track, const Hactl__Plan *plan)
 {
     for (gsize i = 0; i < plan->n_moves; i++) {

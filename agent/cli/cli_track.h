@@ -97,6 +97,8 @@ typedef struct {
     gboolean planned;     /* the plan had it stay: its words are better than those of a view */
     gboolean called_back; /* its last move was ended by hactl itself; detail, when there is one, says why */
     gboolean end_heard;   /* an event has said why its move failed, or was canceled or dropped */
+    gint64 contested_ms;  /* when a view last showed that it may not stay on its target; 0: never, or that is decided */
+    gboolean moves_on;    /* it has arrived, but Pacemaker moves it again; detail and remedy say why */
 } CliTrackMove;
 
 /* Something that happened. Lasting news stay on a terminal; the others only show without one. */
@@ -160,6 +162,8 @@ void cli_track_end(CliTrack *track, CliTrackState state, gint64 now_ms);
 
 /** cli_track_count - how many moves are in this state. */
 guint cli_track_count(const CliTrack *track, CliMoveState state);
+/** cli_track_moves_on - has a VM landed that will not stay? */
+gboolean cli_track_moves_on(const CliTrack *track);
 /** cli_track_arrivals - how many moves have landed in this way. */
 guint cli_track_arrivals(const CliTrack *track, CliArrival arrival);
 

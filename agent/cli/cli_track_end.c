@@ -5,6 +5,8 @@
 
 static gboolean all_arrived(const CliTrack *track)
 {
+    if (cli_track_moves_on(track))
+        return FALSE;
     return cli_track_count(track, CLI_MOVE_LANDED) + cli_track_count(track, CLI_MOVE_GONE) == track->moves->len;
 }
 
@@ -97,10 +99,10 @@ static CliTrackState judge_undrain(CliTrack *track, const Hactl__View *view)
     return !open ? CLI_TRACK_DONE : track->cancelled_by ? CLI_TRACK_CANCELLED : CLI_TRACK_RUNNING;
 }
 
-/* A VM that was restarted instead, or that runs on another host than the one asked for, has not. */
+/* A VM that was restarted instead, runs on another host than the one asked for, or will not stay there, has not. */
 static gboolean has_moved_as_asked(const CliTrack *track, const CliTrackMove *move)
 {
-    return move->state == CLI_MOVE_LANDED &&
+    return move->state == CLI_MOVE_LANDED && !move->moves_on &&
            (move->arrival != CLI_ARRIVAL_RESTARTED || move->mode == HA_MOVE_RESTART) &&
            (!track->target || g_strcmp0(move->to, track->target) == 0);
 }
@@ -226,13 +228,15 @@ void cli_track_end(CliTrack *track, CliTrackState state, gint64 now_ms)
     }
 }
 
-/* A VM has arrived, and the event that says how is still awaited. */
+/* A VM has arrived, and the event that says how, or whether it stays, is still awaited. */
 static gboolean awaits_event(const CliTrack *track, gint64 now_ms)
 {
     for (guint i = 0; i < track->moves->len; i++) {
         const CliTrackMove *move = track->moves->pdata[i];
         if (move->state == CLI_MOVE_MOVING && move->evidence.arrived_ms &&
             now_ms - move->evidence.arrived_ms < CLI_TRACK_EVENT_MS)
+            return TRUE;
+        if (move->state == CLI_MOVE_LANDED && move->contested_ms && now_ms - move->contested_ms < CLI_TRACK_EVENT_MS)
             return TRUE;
     }
     return FALSE;

@@ -2,6 +2,28 @@
 /* What a track learns from the leader's events. */
 #include "agent/cli/cli_track_private.h"
 #include "agent/cli/cli_view.h"
+#include "agent/core/plan/ha_bar.h"
+#include "agent/wire/wire_note.h"
+
+/* A drain has reached its goal wherever else the VM goes. */
+static void learn_moves_on(const CliTrack *track, CliTrackMove *move, const Hactl__Note *note)
+{
+    move->contested_ms = 0;
+    if (!note->moves_on || track->kind == CLI_TRACK_DRAIN || g_strcmp0(note->to, move->from) == 0 ||
+        (track->kind == CLI_TRACK_RETURN && g_strcmp0(note->to, track->subject) != 0))
+        return;
+    g_autoptr(HaNote) event = wire_record_read(&wire_note, note);
+    g_autofree char *detail = ha_note_moves_on_text(event);
+    g_autofree char *removal = note->constraint ? ha_bar_removal(&(HaConfigVm){.name = move->vm},
+                                                      &(HaConfigTie){.constraint = note->constraint})
+                                                : NULL;
+    g_autofree char *remedy =
+        removal ? g_strdup_printf("run %s to remove the constraint, then run the command again", removal) : NULL;
+    move->moves_on = TRUE;
+    cli_track_set_text(&move->to, note->to);
+    cli_track_set_text(&move->detail, detail);
+    cli_track_set_text(&move->remedy, remedy ? remedy : CLI_TRACK_REMEDY_AGAIN);
+}
 
 /* The leader measured from the pin to the landing: better than what a watcher sees. */
 static void learn_landed(CliTrack *track, CliTrackMove *move, const Hactl__Note *note)
@@ -12,6 +34,7 @@ static void learn_landed(CliTrack *track, CliTrackMove *move, const Hactl__Note 
                 note->vm, note->from ? note->from : "the source host", note->transfer->old_images));
     if (move->duration_ms < 0 && g_strcmp0(note->to, move->from) != 0)
         move->duration_ms = (gint64)note->value;
+    learn_moves_on(track, move, note);
 }
 
 /* @note->text: why; without one somebody asked for it, and the end of the track says who. */

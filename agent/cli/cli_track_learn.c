@@ -210,9 +210,25 @@ static gboolean awaits_event(CliTrackMove *move, const Hactl__ViewVm *vm, gint64
            now_ms - move->evidence.arrived_ms < CLI_TRACK_EVENT_MS;
 }
 
+/* The VM may have left its target before any view showed it there. */
+static void take_short_stay(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm)
+{
+    if (move->state == CLI_MOVE_LANDED)
+        return;
+    move->state = CLI_MOVE_LANDED;
+    move->arrival = cli_track_arrival(move, move->to);
+    cli_track_tell_move(track, move, vm);
+}
+
 static void update_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm, gint64 now_ms)
 {
     CliMoveState old = move->state;
+    if (move->moves_on) {
+        take_short_stay(track, move, vm);
+        return;
+    }
+    if (vm && vm->move_contested && track->kind != CLI_TRACK_DRAIN && g_strcmp0(vm->move_to, move->from) != 0)
+        move->contested_ms = now_ms;
     if (old == CLI_MOVE_LANDED && remains_landed(track, vm)) {
         if (move->arrival == CLI_ARRIVAL_UNKNOWN && (move->arrival = cli_track_arrival(move, move->to)))
             cli_track_tell_move(track, move, vm);

@@ -26,6 +26,7 @@
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/fencing/ha_votes.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/rules/ha_move_problems.h"
 #include "agent/core/plan/ha_park.h"
@@ -252,6 +253,8 @@ static void put_vm(Builder *b, const char *name, Hactl__ViewVm *message)
         message->move_alert = wire_arena_prose(b->arena, wire_arena_keep(b->arena, ha_core_move_alert(b->core, name, &move)));
     if (known != NULL)
         put_way_out(b, known, message);
+    if (known != NULL && known->pin != NULL && ha_draw_from(b->view, known, known->pin).node != NULL)
+        WIRE_SET(message, move_contested, TRUE);
 
     guint *on = where.state == HA_VM_UNKNOWN ? NULL : node_count(b, where.node);
     if (on != NULL)

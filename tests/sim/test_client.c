@@ -16,6 +16,7 @@
 #include "agent/cli/call/cli_follow.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/entry/ha_dry_run.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/sim/script/sim_verbs.h"
 #include "agent/sim/seed/sim_seed.h"
 #include "agent/sim/sim_client.h"
@@ -174,12 +175,24 @@ static void check_goals(const Admins *admins, const Sim *sim, const Command *com
     }
 }
 
+/* A location constraint prefers another host, by more than the VM's stickiness. */
+static gboolean is_drawn_away(const Sim *sim, const Stay *stay)
+{
+    const SimVm *vm = &sim->vms[stay->vm];
+    for (guint node = 0; node < sim->n_nodes; node++)
+        if (vm->life.locations[node] > vm->life.locations[stay->node] + (gint)ha_rules_stickiness(vm->group->policy))
+            return TRUE;
+    return FALSE;
+}
+
 static void check_failed_migration(const Admins *admins, const Sim *sim, const Command *command, const char *result)
 {
     const CliTrack *track = command->track;
     const CliTrackMove *move = track->moves->pdata[0];
     guint open = admins->open[sim_find_vm(sim, move->vm)];
     const Stay *stay = open ? &g_array_index(admins->stays, Stay, open - 1) : NULL;
+    if (stay && move->moves_on && is_drawn_away(sim, stay))
+        return;
     if (stay && !stay->booted && stay->from_ms > command->typed_ms &&
         g_strcmp0(sim_node_name(sim, stay->node), track->target ? track->target : move->to) == 0)
         lie(admins, sim, command, "the VM has migrated: %s", result);

@@ -47,16 +47,22 @@ static void set_interrupted(const CliTrack *track, const char *title, GError **e
 /* A drain or a return has no business with a VM that is no longer in its way. */
 static guint n_moved(const CliTrack *track)
 {
-    guint landed = cli_track_count(track, CLI_MOVE_LANDED);
+    guint landed = 0;
+    for (guint i = 0; i < track->moves->len; i++) {
+        const CliTrackMove *move = track->moves->pdata[i];
+        landed += move->state == CLI_MOVE_LANDED && !move->moves_on &&
+                  (track->kind != CLI_TRACK_BALANCE || move->arrival != CLI_ARRIVAL_RESTARTED);
+    }
     if (track->kind == CLI_TRACK_BALANCE)
-        return landed - cli_track_arrivals(track, CLI_ARRIVAL_RESTARTED);
+        return landed;
     return landed + cli_track_count(track, CLI_MOVE_GONE) + cli_track_count(track, CLI_MOVE_PARKED);
 }
 
 static void set_partial(const CliTrack *track, const char *title, GError **error)
 {
     /* A VM that was stopped or restarted meanwhile leaves nothing to fix. */
-    gboolean outdated = track->kind == CLI_TRACK_BALANCE && !cli_track_count(track, CLI_MOVE_STAYS);
+    gboolean outdated =
+        track->kind == CLI_TRACK_BALANCE && !cli_track_count(track, CLI_MOVE_STAYS) && !cli_track_moves_on(track);
     g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL, "%s: partial: %u of %u VM%s could not be migrated; %s%s", title,
         track->moves->len - n_moved(track), track->moves->len, track->moves->len == 1 ? "" : "s",
         outdated ? "run the command again, which makes a new plan"
@@ -68,7 +74,7 @@ static void set_failed(const CliTrack *track, const char *title, GError **error)
 {
     const CliTrackMove *move =
         track->kind == CLI_TRACK_MIGRATE && track->moves->len > 0 ? track->moves->pdata[0] : NULL;
-    if (move && move->state == CLI_MOVE_LANDED)
+    if (move && move->state == CLI_MOVE_LANDED && !move->moves_on)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: the VM %s %s instead; run 'hactl events' for details",
             title, move->arrival == CLI_ARRIVAL_RESTARTED ? "was restarted on" : "has moved to", move->to);
     else if (!track->seen && !(move && move->detail))

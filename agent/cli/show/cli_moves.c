@@ -245,6 +245,8 @@ static const char *result_text(const HaNote *note)
     gboolean restart = note->mode == HA_MOVE_RESTART;
     switch (note->kind) {
     case HA_NOTE_MOVE_LANDED:
+        if (note->moves_on && !restart)
+            return "did not stay";
         return restart ? "restarted" : ha_note_is_unconfirmed(note) ? "unconfirmed" : "completed";
     case HA_NOTE_MOVE_FAILED:
         return restart ? "restart failed" : "failed";
@@ -259,6 +261,8 @@ static CliColour result_colour(const HaNote *note)
 {
     switch (note->kind) {
     case HA_NOTE_MOVE_LANDED:
+        if (note->moves_on)
+            return CLI_WARN;
         return ha_note_is_unconfirmed(note) || (note->transfer && note->transfer->amiss) ? CLI_WARN : CLI_GOOD;
     case HA_NOTE_MOVE_CANCELLED:
         return CLI_PLAIN;
@@ -273,7 +277,8 @@ static char *remark(const HaNote *note)
 {
     g_autofree char *alert = note->alert ? g_strconcat("alert: ", note->alert, NULL) : NULL;
     const char *why = note->kind == HA_NOTE_MOVE_CANCELLED ? ha_note_cancel_reason(note) : note->text;
-    const char *parts[] = {why, note->transfer ? note->transfer->amiss : NULL, alert};
+    g_autofree char *moves_on = ha_note_moves_on_text(note);
+    const char *parts[] = {why, moves_on, note->transfer ? note->transfer->amiss : NULL, alert};
     g_autoptr(GString) text = g_string_new(NULL);
     for (gsize i = 0; i < G_N_ELEMENTS(parts); i++)
         if (parts[i])
@@ -388,6 +393,10 @@ void cli_moves_history_json(JsonBuilder *json, const GPtrArray *ended)
         cli_json_text(json, "result", result_word(note->kind));
         if (note->mode == HA_MOVE_RESTART)
             cli_json_text(json, "mode", ha_move_mode_word(note->mode));
+        if (note->moves_on) {
+            cli_json_bool(json, "moves_on", TRUE);
+            cli_json_text(json, "constraint", note->constraint);
+        }
         cli_json_known(json, "move_ms", note->value > 0, (gint64)note->value);
         cli_json_text(json, "text", note->text);
         json_builder_set_member_name(json, "transfer");

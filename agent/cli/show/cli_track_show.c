@@ -48,6 +48,8 @@ static const char *move_text(const CliTrackMove *move)
         [CLI_MOVE_GONE] = "stopped or removed",
         [CLI_MOVE_PARKED] = "shut down",
     };
+    if (move->moves_on)
+        return "will not stay";
     if (move->state == CLI_MOVE_LANDED && move->arrival != CLI_ARRIVAL_MIGRATED)
         return move->arrival == CLI_ARRIVAL_RESTARTED ? "restarted" : "moved";
     return texts[move->state] ? texts[move->state] : cli_move_word(move->state);
@@ -132,7 +134,7 @@ static void show_table(const CliStyle *style, const CliTrack *track, GString *ou
         cli_table_cell(table, CLI_PLAIN,
             move->state == CLI_MOVE_LANDED && move->arrival == CLI_ARRIVAL_UNKNOWN ? NULL : how_word(move));
         cli_table_take(table, CLI_PLAIN, move->duration_ms >= 0 ? cli_format_duration(move->duration_ms) : NULL);
-        cli_table_cell(table, move_colour(move->state), move_text(move));
+        cli_table_cell(table, move->moves_on ? CLI_WARN : move_colour(move->state), move_text(move));
     }
     cli_table_append(table, out, 2);
 }
@@ -141,7 +143,7 @@ static void show_reasons(const CliStyle *style, const CliTrack *track, GString *
 {
     for (guint i = 0; i < track->moves->len; i++) {
         const CliTrackMove *move = track->moves->pdata[i];
-        if ((move->state != CLI_MOVE_STAYS && move->state != CLI_MOVE_RETRYING) || !move->detail)
+        if ((move->state != CLI_MOVE_STAYS && move->state != CLI_MOVE_RETRYING && !move->moves_on) || !move->detail)
             continue;
         g_autofree char *clean = cli_format_clean(move->detail);
         g_autofree char *detail = cli_format_wrap(clean, 4 + cli_format_width(move->vm), 6, style->width);
@@ -196,6 +198,7 @@ static void add_move(JsonBuilder *json, const CliTrackMove *move)
     cli_json_text(json, "mode", how_word(move));
     cli_json_text(json, "result", cli_move_word(move->state));
     cli_json_text(json, "arrival", arrival_word(move));
+    cli_json_bool(json, "moves_on", move->moves_on);
     cli_json_known(json, "duration_ms", move->duration_ms >= 0, move->duration_ms);
     cli_json_int(json, "attempts_failed", move->failures);
     cli_json_text(json, "detail", move->detail);

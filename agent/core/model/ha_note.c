@@ -39,6 +39,11 @@ static const HaField note_fields[] = {
     {HA_AT(HaNote, staying), HA_FIELD_TEXT, HA_FIELD_OPTIONAL | HA_FIELD_EXACT | HA_FIELD_RARE,
         .list = HA_NOTE_CHANGES_MAX, .doc = "drain-partial: the VMs that stay; read from the text for older versions, so it may then name hosts too"},
     {HA_AT(HaNote, problem), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "node-state: the ID of the problem that it reports"},
+    {HA_AT(HaNote, moves_on), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL | HA_FIELD_RARE,
+        .doc = "move-landed: the VM will not stay on the target host, because Pacemaker moves it again"},
+    {HA_AT(HaNote, moves_on_to), HA_FIELD_NODE, HA_FIELD_RARE,
+        .doc = "with moves_on: the host that a location constraint prefers"},
+    {HA_AT(HaNote, constraint), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "with moves_on: the ID of that constraint"},
     {NULL},
 };
 const HaRecord ha_note_record = {note_fields, sizeof(HaNote)};
@@ -246,6 +251,16 @@ static char *return_sentence(const HaNote *note, const char *node)
         node, note->value, note->value == 1 ? "" : "s");
 }
 
+char *ha_note_moves_on_text(const HaNote *note)
+{
+    if (note->kind != HA_NOTE_MOVE_LANDED || !note->moves_on)
+        return NULL;
+    if (!note->moves_on_to)
+        return g_strdup_printf("the VM will not stay on %s, because a hard rule of its group excludes that host", or_dash(note->to));
+    return g_strdup_printf("the VM will not stay on %s, because %s%s makes Pacemaker move it to %s", or_dash(note->to),
+        note->constraint ? "the constraint " : "a constraint", note->constraint ? note->constraint : "", note->moves_on_to);
+}
+
 static char *landed_sentence(const HaNote *note, const char *vm, const char *to)
 {
     if (ha_note_is_unconfirmed(note))
@@ -260,6 +275,9 @@ static char *landed_sentence(const HaNote *note, const char *vm, const char *to)
         g_string_append_printf(text, "; %s", transfer->amiss);
     if (transfer && transfer->old_images)
         g_string_append_printf(text, "; the old disk images on the source host are kept as %s", transfer->old_images);
+    g_autofree char *moves_on = ha_note_moves_on_text(note);
+    if (moves_on)
+        g_string_append_printf(text, "; %s", moves_on);
     return g_string_free(text, FALSE);
 }
 

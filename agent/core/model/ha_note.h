@@ -91,6 +91,9 @@ typedef struct {
     gboolean vm_down;        /* MOVE_FAILED: the VM runs on neither host */
     GPtrArray *staying;      /* nullable; char*; DRAIN_PARTIAL: the VMs that stay */
     char *problem;           /* nullable; NODE_STATE: the ID of the problem that it reports */
+    gboolean moves_on;       /* MOVE_LANDED: Pacemaker will move the VM away from `to` */
+    char *moves_on_to;       /* nullable; with moves_on: where to, if a location constraint is the cause */
+    char *constraint;        /* nullable; with moves_on_to: the ID of that constraint */
 } HaNote;
 
 #define HA_NOTE_CHANGES_MAX 1000u /* on the wire, of each list */
@@ -123,6 +126,8 @@ const char *ha_note_move_noun(HaMoveMode mode);
 /** ha_note_is_unconfirmed - does @note say that a VM is on the target of its live migration, without knowing whether it
  * has migrated or was booted there? Such an event has a text, and no duration. */
 gboolean ha_note_is_unconfirmed(const HaNote *note);
+/** ha_note_moves_on_text - why the VM will not stay. Returns: (transfer full); NULL if @note does not say that. */
+char *ha_note_moves_on_text(const HaNote *note);
 
 /** ha_note_sentence - one line for an admin, without the time. Returns: (transfer full). */
 char *ha_note_sentence(const HaNote *note);

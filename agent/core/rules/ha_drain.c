@@ -303,6 +303,19 @@ static void resume_return(HaCore *core, const HaConfigNode *node, HaWave *wave, 
     }
 }
 
+/* VMs that have come home to @node in this return, and that Pacemaker takes away again. */
+static void add_moving_on(const HaCore *core, const char *node, GString *stays)
+{
+    const GPtrArray *notes = ha_memory_notes(core->memory);
+    const HaNote *begun = ha_memory_last_of_node(core->memory, node, HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE);
+    for (guint i = notes->len; begun && i-- > 0 && notes->pdata[i] != begun;) {
+        const HaNote *note = notes->pdata[i];
+        g_autofree char *why = ha_note_moves_on_text(note);
+        if (why && note->reason == HA_REASON_RETURN && g_strcmp0(note->to, node) == 0)
+            g_string_append_printf(stays, "%s%s: %s", stays->len ? "; " : "", note->vm, why);
+    }
+}
+
 /* The plan of a return only has the VMs whose host is known. */
 static HaNote *return_note(const HaCore *core, const char *node, const HaDrainWork *wish)
 {
@@ -312,6 +325,7 @@ static HaNote *return_note(const HaCore *core, const char *node, const HaDrainWo
         if (g_strcmp0(vm->home, node) == 0 && vm->wanted_running && !ha_view_where(core->view, vm->name).node)
             g_string_append_printf(stays, "%s%s: no host reports it as running", stays->len ? "; " : "", vm->name);
     }
+    add_moving_on(core, node, stays);
     HaNote *note = end_note(HA_NOTE_RETURN_DONE, node, stays->str);
     note->value = ha_return_home_count_others(core, node);
     return note;

@@ -11,6 +11,7 @@
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_move_interrupted.h"
+#include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -104,6 +105,7 @@ static void add_landed(HaCore *core, const HaConfigVm *vm, GPtrArray *notes)
     HaNote *note = ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
     g_autoptr(GPtrArray) ends = g_ptr_array_new();
     note->value = ha_move_ms(core, vm);
+    ha_move_kept_moves_on(core->view, vm, note);
     g_ptr_array_add(ends, note);
     ha_move_interrupted_correct(core, ends);
     g_ptr_array_add(notes, note);

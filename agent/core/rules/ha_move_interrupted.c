@@ -189,6 +189,9 @@ static void replace(HaNote *note, HaNoteKind kind, char *text)
     note->text = text;
     note->kind = kind;
     note->value = 0;
+    note->moves_on = FALSE;
+    g_clear_pointer(&note->moves_on_to, g_free);
+    g_clear_pointer(&note->constraint, g_free);
 }
 
 /* The source has seen or measured the switchover. */

@@ -84,6 +84,17 @@ void ha_move_kept_report(HaCore *core, HaNote *end, GPtrArray *effects)
     ha_speak(core, effects, end);
 }
 
+void ha_move_kept_moves_on(const HaView *view, const HaConfigVm *vm, HaNote *end)
+{
+    HaDraw draw = ha_draw_from(view, vm, end->to);
+
+    if (!draw.node || !ha_place_in_service(view, ha_config_find_node(view->config, draw.node)))
+        return;
+    end->moves_on = TRUE;
+    end->moves_on_to = g_strdup(draw.node);
+    end->constraint = g_strdup(draw.cause->constraint);
+}
+
 void ha_move_kept_forget(HaCore *core, const HaConfigVm *vm)
 {
     Hold *hold = ha_recall_of(core->recall, &HOLDS, vm->name);

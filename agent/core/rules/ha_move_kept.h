@@ -30,6 +30,11 @@ typedef enum {
 HaKeptStep ha_move_kept_step(HaCore *core, const HaConfigVm *vm);
 /** ha_move_kept_report - carry out HA_KEPT_REPORT. @end: (transfer full) the event of the move's end. */
 void ha_move_kept_report(HaCore *core, HaNote *end, GPtrArray *effects);
+/**
+ * ha_move_kept_moves_on - add to @end, the event of @vm's arrival, that Pacemaker will move the VM again. Does nothing
+ * if no location constraint causes that, or if the constraint leads to a host that is out of service.
+ */
+void ha_move_kept_moves_on(const HaView *view, const HaConfigVm *vm, HaNote *end);
 /** ha_move_kept_forget - @vm has no such pin. */
 void ha_move_kept_forget(HaCore *core, const HaConfigVm *vm);
 

@@ -304,6 +304,7 @@ static void on_blocked(Pass *pass, const HaConfigVm *vm, Move *mark)
         }
         HaNote *note = ha_move_note(pass->core, HA_NOTE_MOVE_LANDED, vm, error);
         note->value = ha_move_ms(pass->core, vm);
+        ha_move_kept_moves_on(pass->core->view, vm, note);
         g_ptr_array_add(pass->due->revoke, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
         g_ptr_array_add(pass->due->revoke_notes, note);
     } else if (stop_ends(vm)) {
@@ -409,10 +410,13 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
     ha_tool_run(core, pass->effects, HA_EFFECT_CLEANUP, vm->name, NULL);
 }
 
-static HaNote *landed_note(HaCore *core, const HaConfigVm *vm, Move *mark)
+static HaNote *landed_note(HaCore *core, const HaConfigVm *vm, Move *mark, HaKeptStep step)
 {
     HaNote *note = ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
     note->value = mark->took_ms = MAX(ha_move_ms(core, vm), 1);
+    note->moves_on = step == HA_KEPT_RELEASE;
+    if (step != HA_KEPT_CHECK) /* after a check, the event is raised only if the VM stays */
+        ha_move_kept_moves_on(core->view, vm, note);
     return note;
 }
 
@@ -422,7 +426,7 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     HaCore *core = pass->core;
     HaKeptStep step = ha_move_kept_step(core, vm);
     if (step == HA_KEPT_REPORT)
-        ha_move_kept_report(core, landed_note(core, vm, mark), pass->effects);
+        ha_move_kept_report(core, landed_note(core, vm, mark, step), pass->effects);
     if (step == HA_KEPT_REPORT || step == HA_KEPT_WAIT)
         return;
     if (mark->cancel_node)
@@ -441,7 +445,8 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     if ((vm->pin_reason == HA_REASON_RETURN && vm->home) || repaired_home)
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
     if (!vm->kept_on)
-        g_ptr_array_add(releases ? pass->due->revoke_notes : pass->due->landed_notes, landed_note(core, vm, mark));
+        g_ptr_array_add(
+            releases ? pass->due->revoke_notes : pass->due->landed_notes, landed_note(core, vm, mark, step));
 }
 
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)

@@ -57,6 +57,8 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
     end->mode = begun->mode;
     end->value = end->kind == HA_NOTE_MOVE_LANDED ? ha_move_ms(core, vm) : 0;
     ha_move_measure(core, end);
+    if (kind == HA_NOTE_MOVE_LANDED && end->to)
+        ha_move_kept_moves_on(core->view, vm, end);
     ha_move_interrupted_correct_late(core->view, end);
     ha_speak(core, effects, end);
 }

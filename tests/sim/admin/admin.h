@@ -33,6 +33,8 @@ typedef struct {
     GRand *rand; /* chooses among the alternatives of a remedy; NULL: the first one */
     AdminPlant plant;
     GHashTable *unreached; /* nullable: collects the advised commands that cannot be typed here */
+    char *meanwhile;       /* nullable: a line of a scenario, to be carried out while a command waits */
+    gint64 meanwhile_ms;
 } Admin;
 
 /* What one command did. */

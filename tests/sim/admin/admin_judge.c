@@ -207,7 +207,7 @@ AdminResult admin_judge_type(Admin *admin, const char *command)
     g_shell_parse_argv(command, NULL, &argv, NULL);
     g_auto(AdminResult) dry =
         admin_terminal_has_option(command, "--dry-run") ? dry_run(admin, command) : (AdminResult){0};
-    const Typed typed = {command, argv, sim->now_ms, is_calm(sim), dry.output};
+    const Typed typed = {command, argv, sim->now_ms, is_calm(sim) && !admin->meanwhile, dry.output};
 
     AdminResult real = admin_terminal_run(admin, command);
     check_progress(sim, &typed, real.output);

@@ -45,6 +45,15 @@ static void expect_status(Admin *admin, const char *line, const char *arrow)
         sim_fail(admin->sim, SIM_TRACE_DIFFERS, "%s: the text is %s", line, found ? "repeated" : "missing");
 }
 
+/* "after SECONDS LINE" carries out a line of a scenario while the next command waits. */
+static void put_off(Admin *admin, const char *rest)
+{
+    char *line;
+    admin->meanwhile_ms = admin->sim->now_ms + g_ascii_strtoll(rest, &line, 10) * 1000;
+    g_free(admin->meanwhile);
+    admin->meanwhile = g_strchug(g_strdup(line));
+}
+
 static gboolean do_line(Admin *admin, SimVerbs *verbs, const char *line, char **ret_why)
 {
     gboolean is_command = g_str_has_prefix(line, "hactl ");
@@ -58,6 +67,8 @@ static gboolean do_line(Admin *admin, SimVerbs *verbs, const char *line, char **
         admin_obey_command(admin, line);
     else if (verbs->started && g_str_equal(line, "obey"))
         admin_obey_status(admin);
+    else if (verbs->started && g_str_has_prefix(line, "after "))
+        put_off(admin, line + strlen("after "));
     else if (lost != SIM_NOBODY)
         admin_whatif(admin, lost);
     else
@@ -86,6 +97,7 @@ static int play(Admin *admin, const Options *options, const char *path)
             status = (int)verbs.sim->failed;
         }
     }
+    g_clear_pointer(&admin->meanwhile, g_free);
     g_clear_pointer(&verbs.sim, sim_free);
     return status;
 }

@@ -11,6 +11,7 @@
 
 #include "agent/cli/cli_busy.h"
 #include "agent/commands/cli_verbs.h"
+#include "agent/sim/script/sim_verbs.h"
 #include "agent/sim/sim_clock.h"
 
 #define STEP_MS 50
@@ -19,7 +20,8 @@
 
 /* Only commands that talk to hactld and to nothing else may run here. */
 static const char *const looking[] = {"status", "explain", "events", "capacity", "health", "failover list", "vm list",
-    "vm show", "node list", "node show", "group list", "group show", "alert list", "alert show", "migrate list", NULL};
+    "vm show", "node list", "node show", "group list", "group show", "alert list", "alert show", "migrate list",
+    "migrate history", "job follow", NULL};
 static const char *const changing[] = {"drain", "undrain", "migrate", "migrate cancel", "balance", "vm start",
     "vm stop", "vm restart", "group set", "alert raise", "alert clear", "alert ack", "alert mute", "alert unmute",
     "arm", "update", "update stop", NULL};
@@ -57,12 +59,21 @@ int __wrap_connect(int fd, const struct sockaddr *address, socklen_t len)
     return 0;
 }
 
+static void do_meanwhile(Admin *admin)
+{
+    g_autofree char *line = g_steal_pointer(&admin->meanwhile), *why = NULL;
+    if (!sim_verbs_do(&(SimVerbs){.sim = admin->sim, .started = TRUE}, line, &why))
+        g_error("%s", why);
+}
+
 /* The last descriptor of every wait is that of Ctrl-C (cli_interrupt.h). */
 int __wrap_poll(struct pollfd *fds, nfds_t n, int timeout_ms)
 {
     Sim *sim = typing->sim;
     gint64 until_ms = timeout_ms < 0 ? G_MAXINT64 : sim->now_ms + timeout_ms;
     for (;;) {
+        if (typing->meanwhile && sim->now_ms >= typing->meanwhile_ms)
+            do_meanwhile(typing);
         admin_hactld_serve(typing);
         int ready = __real_poll(fds, n, 0);
         if (sim->failed || sim->now_ms >= interrupt_ms) {

@@ -157,6 +157,7 @@ judge_statuses() {
     case $KIND/$PHASE/$EFFECT/$ACTION in
     drain/queued/delay/* | balance/arrived/ends/* | balance/*/reboot) allowed='0|3' ;;
     balance/queued/*/alert | balance/queued/*/*start | balance/queued/*/crash) allowed='0|3' ;; # big may be ready for its turn
+    balance/*/constraint) allowed=3 ;;
     balance/queued/*/edit | balance/arrived/*) ;;
     balance/queued/* | balance/copying/ends/* | balance/copying/*/drain_target) allowed=3 ;;
     esac

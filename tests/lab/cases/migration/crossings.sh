@@ -52,7 +52,15 @@ replace_kept_mark() {
     is_empty "$TO" || fail "'hactl drain $TO' ended with 0, and the host has: $(domains_on "$TO")"
     is_empty "$FROM" || fail "big has returned to failing hardware"
 }
+# The constraint undoes a balancing move that had begun, and the command has to say so.
+await_undone_balance() {
+    until_true 180 "the command for the balance has ended" has_ended work
+    [[ $(<"$ROW/work.out") == *"will not stay"*test-big* ]] ||
+        fail "the command for the balance does not name the constraint: $(<"$ROW/work.out")"
+    until_true 120 "Pacemaker has moved big back" told ".kind == \"move-landed\" and .vm == \"big\" and .to == \"$FROM\""
+}
 lift_constraint() {
+    [[ $KIND != balance || $PHASE == queued ]] || await_undone_balance
     [[ $KIND != evacuation ]] || replace_kept_mark
     # Pacemaker would restart a VM whose target changes during its own migration.
     until_true 120 "no VM is being copied" vm_json 'all(.vms[]; .state != "migrating")'
