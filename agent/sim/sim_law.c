@@ -241,7 +241,11 @@ void sim_law_restart(Sim *sim, guint index, guint node)
 {
     const SimVm *vm = &sim->vms[index];
     const SimNode *from = &sim->nodes[node];
-    gboolean asked = from->leaving_s || (from->wish && strstr(from->wish, " restart=1"));
+    HaWish wish;
+    ha_wish_parse(from->wish, &wish);
+    gboolean asked = from->leaving_s || wish.restart ||
+                     (wish.restarts && g_ptr_array_find_with_equal_func(wish.restarts, vm->name, g_str_equal, NULL));
+    ha_wish_clear(&wish);
     if (!asked && vm->group->policy->evacuation != HA_EVACUATE_LIVE_RESTART)
         sim_fail(sim, SIM_RESTARTED, "%s is shut down to start elsewhere, its group's evacuation mode is %s", vm->name,
             ha_evacuation_word(vm->group->policy->evacuation));

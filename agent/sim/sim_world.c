@@ -236,6 +236,7 @@ void sim_free(Sim *sim)
         g_free(sim->nodes[i].name);
         g_free(sim->nodes[i].site);
         g_free(sim->nodes[i].wish);
+        g_free(sim->nodes[i].imported_drain);
         g_free(sim->nodes[i].alerts);
     }
     for (guint i = 0; i < sim->n_vms; i++)

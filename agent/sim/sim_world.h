@@ -340,6 +340,7 @@ typedef struct {
     HaNodeState state;
     gboolean standby, standby_by_hand;
     char *wish;   /* nullable */
+    char *imported_drain; /* nullable: becomes the wish with sim_import_resume */
     char *alerts; /* nullable: hactl-alerts */
     gint health;  /* #health-hactl */
     /* its hardware: sim_alert.c */

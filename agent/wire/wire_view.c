@@ -10,6 +10,7 @@
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_gap.h"
 #include "agent/core/rules/ha_unmet.h"
@@ -214,6 +215,16 @@ static void put_move(Builder *b, const HaMoveStatus *move, const HaWhere *where,
     message->last_error = wire_arena_prose(b->arena, move->last_error);
 }
 
+/* What a drain's options are needed for. */
+static void put_drain_needs(const Builder *b, const HaConfigVm *vm, Hactl__ViewVm *message)
+{
+    const HaNeeds *needs = vm->definition != NULL ? ha_view_needs(b->view, vm->definition) : NULL;
+    if (ha_ground_local_disk(b->view, vm) != NULL)
+        WIRE_SET(message, move_local_disk, TRUE);
+    if (needs != NULL && needs->host_device != NULL)
+        WIRE_SET(message, move_host_device, TRUE);
+}
+
 static int compare_to_name(gconstpointer name, gconstpointer element)
 {
     return strcmp(name, *(const char *const *)element);
@@ -255,6 +266,8 @@ static void put_vm(Builder *b, const char *name, Hactl__ViewVm *message)
         put_way_out(b, known, message);
     if (known != NULL && known->pin != NULL && ha_draw_from(b->view, known, known->pin).node != NULL)
         WIRE_SET(message, move_contested, TRUE);
+    if (known != NULL && move.state != HA_MOVE_NONE && move.reason == HA_REASON_DRAIN)
+        put_drain_needs(b, known, message);
 
     guint *on = where.state == HA_VM_UNKNOWN ? NULL : node_count(b, where.node);
     if (on != NULL)
@@ -302,6 +315,14 @@ static void put_wish(const HaWish *wish, const char *why, Hactl__ViewNode *messa
     message->drain_by = wish->by;
     WIRE_SET(message, drain_since_s, wish->since_s);
     message->drain_why = (char *)why;
+    if (wish->restart)
+        WIRE_SET(message, drain_restart, TRUE);
+    if (wish->copies)
+        WIRE_SET(message, drain_copy_storage, TRUE);
+    if (wish->restarts != NULL) {
+        message->drain_restart_vms = (char **)wish->restarts->pdata;
+        message->n_drain_restart_vms = wish->restarts->len;
+    }
 }
 
 static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNode *message)

@@ -127,6 +127,12 @@ void cli_json_node_members(JsonBuilder *json, const Hactl__ViewNode *node)
     cli_json_text(json, "drain_by", node->drain_by);
     cli_json_text(json, "drain_reason", node->drain_why);
     cli_json_bool(json, "drain_suspends_rules", node->drain_suspends_rules);
+    cli_json_bool(json, "drain_restart", node->drain_restart);
+    json_builder_begin_array(json_builder_set_member_name(json, "drain_restart_vms"));
+    for (gsize i = 0; i < node->n_drain_restart_vms; i++)
+        json_builder_add_string_value(json, node->drain_restart_vms[i]);
+    json_builder_end_array(json);
+    cli_json_bool(json, "drain_copy_storage", node->drain_copy_storage);
     cli_json_known(json, "drain_since_s", node->has_drain_since_s && node->drain_since_s > 0, node->drain_since_s);
     cli_json_known(json, "mem_capacity_mib", node->mem_capacity_mib > 0, (gint64)node->mem_capacity_mib);
     cli_json_int(json, "mem_used_mib", (gint64)node->mem_used_mib);
@@ -165,6 +171,8 @@ static void add_move(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_known(json, "retry_in_ms", vm->retry_in_ms > 0, vm->retry_in_ms);
     cli_json_text(json, "last_error", vm->last_error);
     cli_json_text(json, "block", ha_block_word((HaBlock)vm->block));
+    cli_json_bool(json, "local_disk", vm->move_local_disk);
+    cli_json_bool(json, "host_device", vm->move_host_device);
     json_builder_end_object(json);
 }
 

@@ -55,6 +55,7 @@ static int whatif(const Options *options, int argc, char **argv)
     start(sim, leader);
     SimOutcome outcome;
     sim_outcome_begin(sim, &outcome);
+    sim_import_resume(sim);
     SimVerbs verbs = {.sim = sim};
     if (!do_commands(&verbs, argc, argv))
         return EX_USAGE;

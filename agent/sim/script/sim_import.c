@@ -10,6 +10,7 @@
 #include "agent/core/util/ha_field.h"
 #include "agent/core/util/ha_vm_name.h"
 #include "agent/sim/sim_alert.h"
+#include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_watchdog.h"
 
@@ -45,6 +46,17 @@ static JsonArray *list(JsonObject *object, const char *name)
     return node && JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
 }
 
+static void take_list(JsonObject *from, const char *key, GPtrArray *words)
+{
+    JsonArray *array = list(from, key);
+    for (guint i = 0; array && i < json_array_get_length(array); i++) {
+        JsonNode *node = json_array_get_element(array, i);
+        const char *word = JSON_NODE_HOLDS_VALUE(node) ? json_node_get_string(node) : NULL;
+        if (word)
+            g_ptr_array_add(words, g_strdup(word));
+    }
+}
+
 /* Every element of a list that is an object with a name; NULL and @error otherwise. */
 static JsonObject *element(
     JsonArray *array, guint index, const char *what, gboolean (*is_name)(const char *name), GError **error)
@@ -69,6 +81,21 @@ static gboolean take_hardware(Sim *sim, guint index, JsonObject *from)
     return evacuation && strcmp(evacuation, "none") != 0;
 }
 
+/* Returns: (transfer full) the node attribute of a drain with the same options. */
+static char *drain_wish(JsonObject *from)
+{
+    g_autoptr(GPtrArray) restarts = g_ptr_array_new_with_free_func(g_free);
+    take_list(from, "drain_restart_vms", restarts);
+    const HaWish wish = {.kind = HA_WISH_DRAIN,
+        .since_s = 1000000,
+        .by = (char *)"hactl-sim",
+        .restart = truth(from, "drain_restart"),
+        .restarts = restarts->len ? restarts : NULL,
+        .copies = truth(from, "drain_copy_storage"),
+        .suspends_rules = truth(from, "drain_suspends_rules")};
+    return ha_wish_format(&wish);
+}
+
 static void take_node(Sim *sim, guint index, JsonObject *from)
 {
     SimNode *node = &sim->nodes[index];
@@ -85,8 +112,7 @@ static void take_node(Sim *sim, guint index, JsonObject *from)
     if (g_strcmp0(drain, "returning") == 0)
         node->wish = g_strdup("return since=1000000 by=hactl-sim");
     else if (drain && strcmp(drain, "none") != 0)
-        node->wish = g_strconcat(
-            "drain since=1000000 by=hactl-sim", truth(from, "drain_suspends_rules") ? " suspend=1" : "", NULL);
+        *(node->standby ? &node->wish : &node->imported_drain) = drain_wish(from);
 }
 
 static gboolean take_nodes(Sim *sim, JsonArray *nodes, GError **error)
@@ -122,17 +148,6 @@ static void take_fencing(Sim *sim, JsonArray *nodes)
 
 /* ---- groups ---- */
 
-static void take_list(JsonObject *from, const char *key, GPtrArray *words)
-{
-    JsonArray *array = list(from, key);
-    for (guint i = 0; array && i < json_array_get_length(array); i++) {
-        JsonNode *node = json_array_get_element(array, i);
-        const char *word = JSON_NODE_HOLDS_VALUE(node) ? json_node_get_string(node) : NULL;
-        if (word)
-            g_ptr_array_add(words, g_strdup(word));
-    }
-}
-
 /* What is missing or unknown stays at its default, as with an account that an older hactl printed. */
 static void take_field(JsonObject *from, const HaField *field, HaGroup *policy)
 {
@@ -163,12 +178,12 @@ static gboolean take_groups(Sim *sim, JsonArray *groups, GError **error)
 
 /* ---- VMs ---- */
 
-/* The status names a device only while it keeps the VM on a host that is being emptied. */
-static gboolean has_host_device(JsonObject *from)
+/* The status tells of these only while the VM is to leave a drained host; that of hactl 1.0 only if they block it. */
+static gboolean is_bound(JsonObject *from, const char *key, HaBlock block)
 {
-    JsonNode *move = json_object_get_member(from, "move");
-    const char *block = move && JSON_NODE_HOLDS_OBJECT(move) ? text(json_node_get_object(move), "block") : NULL;
-    return g_strcmp0(block, ha_block_word(HA_BLOCK_HOST_DEVICE)) == 0;
+    JsonNode *node = json_object_get_member(from, "move");
+    JsonObject *move = node && JSON_NODE_HOLDS_OBJECT(node) ? json_node_get_object(node) : NULL;
+    return move && (truth(move, key) || g_strcmp0(text(move, "block"), ha_block_word(block)) == 0);
 }
 
 static void take_managed(Sim *sim, JsonObject *from, guint node, guint64 mem_mib)
@@ -176,7 +191,8 @@ static void take_managed(Sim *sim, JsonObject *from, guint node, guint64 mem_mib
     SimVm *vm = &sim->vms[sim_add_vm(sim, text(from, "name"), node, mem_mib)];
     const char *home = text(from, "home"), *parked = text(from, "parked");
     vm->vcpus = (guint)CLAMP(number(from, "vcpus", 1), 1, 4096);
-    vm->host_device = has_host_device(from) ? g_strdup("a device of its host") : NULL;
+    vm->host_device = is_bound(from, "host_device", HA_BLOCK_HOST_DEVICE) ? g_strdup("a device of its host") : NULL;
+    vm->local_disk = is_bound(from, "local_disk", HA_BLOCK_LOCAL_DISK) ? g_strdup("a disk of its host") : NULL;
     vm->home = home ? sim_find_node(sim, home) : SIM_NOBODY;
     vm->parked = parked ? sim_find_node(sim, parked) : SIM_NOBODY;
     vm->wanted_running = g_strcmp0(text(from, "wanted"), "stopped") != 0;
@@ -261,4 +277,17 @@ Sim *sim_import(const char *path, guint64 seed, guint *ret_leader, GError **erro
     if (!sim)
         g_prefix_error(error, "%s: ", path);
     return sim;
+}
+
+void sim_import_resume(Sim *sim)
+{
+    for (guint i = 0; i < sim->n_nodes; i++) {
+        SimNode *node = &sim->nodes[i];
+        if (!node->imported_drain)
+            continue;
+        g_free(node->wish);
+        node->wish = g_steal_pointer(&node->imported_drain);
+        node->health = HA_SCORE_REPEL;
+        sim_pacemaker_changed(sim);
+    }
 }
