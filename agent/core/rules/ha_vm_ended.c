@@ -31,10 +31,13 @@ typedef struct {
     gint64 crashed_s;   /* and crashed */
     guint crashes;      /* in a row */
     gboolean stays_off; /* it was shut down from inside, and Pacemaker is to be told */
+    gboolean overtaken; /* the leader has said so, but Pacemaker's restart came first */
     char *ended_on;     /* the host of that end; set if stays_off is */
     char *held_on;      /* nullable: the target of its move, whose resource agent was told to wait for that */
     char *well_on;      /* nullable: where Pacemaker last had it as running, with no failure and no action */
     guint32 failures;   /* its fail count there at that time */
+    char *left_on;      /* nullable: well_on before that changed; this host's report of an end may be late */
+    guint32 left_failures;
 } End;
 
 static void clear(void *thing)
@@ -43,6 +46,7 @@ static void clear(void *thing)
     g_free(((End *)thing)->ended_on);
     g_free(((End *)thing)->held_on);
     g_free(((End *)thing)->well_on);
+    g_free(((End *)thing)->left_on);
 }
 
 static const HaRecallKind ENDS = {HA_RECALL_VMS, sizeof(End), clear};
@@ -66,7 +70,9 @@ static void watch_failures(HaCore *core, const HaConfigVm *vm)
         return;
     End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
     if (g_strcmp0(mark->well_on, place->node) != 0) {
-        g_free(mark->well_on);
+        g_free(mark->left_on);
+        mark->left_on = mark->well_on;
+        mark->left_failures = mark->failures;
         mark->well_on = g_strdup(place->node);
     }
     mark->failures = place->failures;
@@ -75,6 +81,8 @@ static void watch_failures(HaCore *core, const HaConfigVm *vm)
 static gboolean is_counted(const End *mark, const HaConfigVm *vm, const char *node)
 {
     const HaConfigPlace *place = ha_sorted_find(vm->places, node);
+    if (place && !vm->pin && g_strcmp0(mark->left_on, node) == 0)
+        return place->failures > mark->left_failures;
     return place && g_strcmp0(mark->well_on, node) == 0 && place->failures > mark->failures;
 }
 
@@ -166,12 +174,23 @@ static char *end_text(HaVmEnd how, gboolean stays_off, const char *next)
         next);
 }
 
-static void say(HaCore *core, GPtrArray *effects, const char *vm, const char *node, const char *text)
+/* Stopping it now would hit a guest that is booting, so that is left to an admin. Returns: (transfer full). */
+static char *not_kept_text(const HaConfigVm *vm)
+{
+    g_autofree char *typed = ha_vm_name_typed(vm->name);
+    return g_strdup_printf(
+        "could not be kept off, because Pacemaker had already begun to restart it; run 'hactl vm stop %s' to stop it",
+        typed);
+}
+
+/* @stops: hactl is having Pacemaker stop the VM. */
+static void say(HaCore *core, GPtrArray *effects, const char *vm, const char *node, const char *text, gboolean stops)
 {
     HaNote *note = ha_note_new(HA_NOTE_VM_STATE);
     note->vm = g_strdup(vm);
     note->node = g_strdup(node);
     note->text = g_strdup(text);
+    note->stop_requested = stops;
     ha_speak(core, effects, note);
 }
 
@@ -262,13 +281,19 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     if (!noticed && !by_itself(vm, node, interruption == HA_INTERRUPTION_GUEST)) {
         const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;
         if (stopped)
-            say(core, effects, vm->name, node, stopped);
+            say(core, effects, vm->name, node, stopped, FALSE);
         return;
     }
     g_autofree char *next = next_text(core->view, vm, is_counted(mark, vm, node) ? NULL : node);
     g_autofree char *crash = end->how == HA_END_CRASHED ? crash_text(mark, end->time_s, next) : NULL;
-    gboolean restarts = noticed && is_restarted(vm);
-    mark->stays_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm) && !restarts;
+    gboolean meant_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm);
+    mark->stays_off = meant_off && !(noticed && is_restarted(vm));
+    if (meant_off && !mark->stays_off) {
+        g_autofree char *not_kept = not_kept_text(vm);
+        g_free(next);
+        next = g_strconcat("and ", not_kept, NULL);
+    }
+    g_clear_pointer(&mark->left_on, g_free);
     g_free(mark->ended_on);
     mark->ended_on = g_strdup(node);
     if (interruption == HA_INTERRUPTION_GUEST)
@@ -282,7 +307,7 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     if (mark->stays_off && !noticed)
         hold_monitor(core, effects, vm->name, node, TRUE);
     g_autofree char *ended = crash ? NULL : end_text(end->how, mark->stays_off, next);
-    say(core, effects, vm->name, node, crash ? crash : ended);
+    say(core, effects, vm->name, node, crash ? crash : ended, mark->stays_off);
 }
 
 /* Pacemaker's next start or stop ends the hold, but none follows on a target where it never had the VM. */
@@ -327,7 +352,26 @@ static gboolean is_moot(const HaView *view, const HaConfigVm *vm, const End *mar
 static void forget_moot(HaCore *core, const HaConfigVm *vm)
 {
     End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
-    mark->stays_off = mark->stays_off && !is_moot(core->view, vm, mark);
+    if (!mark->stays_off || !is_moot(core->view, vm, mark))
+        return;
+    mark->stays_off = FALSE;
+    mark->overtaken = is_starting(vm) || (vm->wanted_running && ha_view_where(core->view, vm->name).report);
+}
+
+/* Corrects the event that the VM stays off. Whether it does so after all depends on a write that may be on its way. */
+static void say_overtaken(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
+{
+    End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
+    if (!mark->overtaken || (effects && !ha_write_ready(core)))
+        return;
+    mark->overtaken = FALSE;
+    if (!effects || vm->off.since_s)
+        return;
+    g_autofree char *not_kept = not_kept_text(vm);
+    g_autofree char *text = vm->wanted_running
+                                ? g_strconcat("the VM ", not_kept, NULL)
+                                : g_strdup("Pacemaker had already begun to restart the VM, and will stop it again");
+    say(core, effects, vm->name, mark->ended_on, text, !vm->wanted_running);
 }
 
 /* Take in what the hosts report. @effects: nullable; the leader also says it. */
@@ -338,6 +382,7 @@ static void ha_vm_ended_watch(HaCore *core, GPtrArray *effects)
         ha_move_interrupted_watch(core, config->vms->pdata[i]);
         release_target(core, effects, config->vms->pdata[i]);
         forget_moot(core, config->vms->pdata[i]);
+        say_overtaken(core, effects, config->vms->pdata[i]);
     }
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
@@ -357,10 +402,10 @@ static void ha_vm_ended_reconcile(HaCore *core, GPtrArray *effects)
     for (guint i = 0; i < marks->len; i++) {
         End *mark = marks->pdata[i];
         const HaConfigVm *vm = mark->stays_off ? ha_config_find_vm(core->view->config, mark->name) : NULL;
-        if (!vm || is_moot(core->view, vm, mark))
+        if (!vm)
             mark->stays_off = FALSE;
-        else if (ha_view_where(core->view, vm->name).state ==
-                 HA_VM_ABSENT) /* its QEMU outlives the guest by a moment */
+        else if (!is_moot(core->view, vm, mark) &&
+                 ha_view_where(core->view, vm->name).state == HA_VM_ABSENT) /* its QEMU outlives the guest briefly */
             g_ptr_array_add(changes, ha_change_new(HA_CHANGE_ROLE_SET, vm->name, NULL, NULL));
     }
     if (changes->len)

@@ -319,7 +319,7 @@ static void a_guest_stays_off_unless_its_start_has_begun(void **state)
         Bench bench = bench_with(HA_SHUTDOWN_STAY_OFF);
         give_noticed(&bench, &(Noticed){TRUE, !begun, 1, begun ? HA_OP_START : HA_OP_STOP});
         give_end(&bench, HA_END_SHUT_DOWN, 1000);
-        assert_non_null(strstr(said(&bench), begun ? "inside the guest, and will be restarted" : "stays off"));
+        assert_non_null(strstr(said(&bench), begun ? "and could not be kept off" : "stays off"));
         assert_int_equal(effect(&bench, HA_EFFECT_CHANGE) == NULL, begun);
         assert_null(effect(&bench, HA_EFFECT_OFF));
         bench_free(&bench);
