@@ -37,11 +37,12 @@ char *ha_candidates_refused(const GPtrArray *candidates)
 char *ha_candidates_choice(const GPtrArray *candidates, const char *chosen, const char *aimed)
 {
     guint fit = 0, others_spend = 0;
-    gboolean measured = FALSE, spreads = FALSE;
+    gboolean measured = FALSE, spreads = FALSE, passed_over = FALSE;
     const char *detail = "";
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
         fit += candidate->block == HA_BLOCK_NONE;
+        passed_over |= candidate->block == HA_BLOCK_NODE_TRIED;
         others_spend = MAX(others_spend, candidate->spends);
         measured |= candidate->measured;
         if (strcmp(candidate->node, chosen) == 0) {
@@ -49,6 +50,8 @@ char *ha_candidates_choice(const GPtrArray *candidates, const char *chosen, cons
             spreads = candidate->spreads;
         }
     }
+    if (passed_over)
+        return g_strdup_printf("the next suitable host after a failed attempt, %s", detail);
     if (fit == 1 || aimed)
         return g_strdup_printf("%s, %s", fit == 1 ? "the only suitable host" : aimed, detail);
     if (spreads)

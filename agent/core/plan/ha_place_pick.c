@@ -6,6 +6,7 @@
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_versions.h"
 #include "agent/core/plan/ha_promises_private.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define CROWDED_PERMILLE 900u /* of a node's cores: it has no CPU to spare */
 #define STEP_PERMILLE 100u    /* CPU counts in such steps: what is measured is never twice the same */
@@ -235,9 +236,11 @@ static HaBlock check_followers(const Asker *asker, const char *node, char **ret_
 static HaCandidate *ask(const Asker *asker, const char *node, const GPtrArray *tried, GArray *fits)
 {
     g_autofree char *detail = NULL;
-    HaBlock block = ha_place_check(asker->view, asker->vm, node, asker->promises, tried, &detail);
+    HaBlock block = ha_place_check(asker->view, asker->vm, node, asker->promises, NULL, &detail);
     if (block == HA_BLOCK_NONE)
         block = check_followers(asker, node, &detail);
+    if (block == HA_BLOCK_NONE && tried && ha_strings_find(tried, node)) /* last: it then marks a suitable host */
+        block = HA_BLOCK_NODE_TRIED;
     if (block != HA_BLOCK_NONE)
         return ha_candidate_new(node, block, detail);
     Fit fit = {.node = node, .rank = rank_of(asker, node)};

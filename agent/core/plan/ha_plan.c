@@ -71,18 +71,6 @@ static void block_nowhere(const Builder *builder, HaPlanMove *move)
     }
 }
 
-/* A node that failed once is passed over while there is another; when all failed, they take turns. */
-static const char *pick(const Builder *builder, HaPlanMove *move, HaPromises *promises)
-{
-    for (guint forgiven = 0;; forgiven++) {
-        g_autoptr(GPtrArray) avoided = ha_plan_setback_avoided(builder->tried, move->vm, forgiven);
-        g_ptr_array_unref(move->candidates);
-        const char *node = ha_place_pick(builder->view, move->vm, promises, avoided, &move->candidates);
-        if (node || !avoided->len)
-            return node;
-    }
-}
-
 /* Only a live move must find a processor like the last one, and a way for the guest's memory. */
 static gboolean could_start(const GPtrArray *candidates)
 {
@@ -97,11 +85,11 @@ static gboolean could_start(const GPtrArray *candidates)
 static const char *pick_or_restart(const Builder *builder, HaPlanMove *move, HaPromises *promises)
 {
     ha_promises_start(promises, move->mode == HA_MOVE_RESTART);
-    const char *node = pick(builder, move, promises);
+    const char *node = ha_plan_setback_pick(builder->view, move, promises, builder->tried);
     if (!node && builder->reason == HA_REASON_DRAIN && could_start(move->candidates) &&
         ha_plan_may_restart(builder->view, move->vm, builder->permit)) {
         ha_promises_start(promises, TRUE);
-        node = pick(builder, move, promises);
+        node = ha_plan_setback_pick(builder->view, move, promises, builder->tried);
         move->mode = node ? HA_MOVE_RESTART : move->mode;
     }
     ha_promises_start(promises, FALSE);

@@ -18,6 +18,17 @@ GPtrArray *ha_plan_setback_avoided(GHashTable *tried, const char *vm, guint forg
     return avoided;
 }
 
+const char *ha_plan_setback_pick(const HaView *view, HaPlanMove *move, HaPromises *promises, GHashTable *tried)
+{
+    for (guint forgiven = 0;; forgiven++) {
+        g_autoptr(GPtrArray) avoided = ha_plan_setback_avoided(tried, move->vm, forgiven);
+        g_ptr_array_unref(move->candidates);
+        const char *node = ha_place_pick(view, move->vm, promises, avoided, &move->candidates);
+        if (node || !avoided->len)
+            return node;
+    }
+}
+
 static gboolean is_held(const HaLimits *limits, const HaPlanMove *move)
 {
     return (move->block != HA_BLOCK_NONE && move->block != HA_BLOCK_NO_TARGET) ||

@@ -21,6 +21,14 @@ HaSetback ha_plan_setback(const HaLimits *limits, const char *vm);
 GPtrArray *ha_plan_setback_avoided(GHashTable *tried, const char *vm, guint forgiven);
 
 /**
+ * ha_plan_setback_pick - ha_place_pick() for the VM of @move, whose candidates are replaced. A target that has failed
+ * is passed over while there is another. If all have failed, they take turns.
+ * @tried: as above.
+ * Returns: borrowed; NULL if no host can take the VM.
+ */
+const char *ha_plan_setback_pick(const HaView *view, HaPlanMove *move, HaPromises *promises, GHashTable *tried);
+
+/**
  * ha_plan_setback_yield - set `yields` in the moves of @plan that cannot begin now: the VM waits for a retry, or it has
  * to stay together with a VM that waits or cannot migrate.
  * Returns: TRUE if one of them has a target while another move lacks one.

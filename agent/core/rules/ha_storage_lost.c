@@ -6,6 +6,7 @@
 #include "agent/core/fencing/ha_votes.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_plan_setback.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_stray.h"
@@ -377,11 +378,9 @@ static const char *choose_target(
 {
     const HaView *view = pass->core->view;
     const HaReportStorage *lost = culprit(view, vm, node);
-    const HaAttempts *attempts = attempts_of(pass->core, mark);
+    GHashTable *tried = attempts_of(pass->core, mark) ? ha_memory_tried(pass->core->memory) : NULL;
+    const char *to = ha_plan_setback_pick(view, move, pass->promises, tried);
 
-    g_clear_pointer(&move->candidates, g_ptr_array_unref);
-    const char *to =
-        ha_place_pick(view, vm->name, pass->promises, attempts ? attempts->tried : NULL, &move->candidates);
     if (!to || !reached_anywhere(view, lost->key))
         say_why_not(pass, mark, node, lost, move->candidates);
     else if (policy_of(view, vm) == HA_STORAGE_WAIT)
