@@ -15,6 +15,7 @@
 #include "agent/core/rules/ha_return_home.h"
 #include "agent/core/rules/ha_host_leaves.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_wave.h"
 #include "agent/core/rules/ha_recovery_first.h"
@@ -56,7 +57,8 @@ static gboolean pins_left(const HaCore *core, const char *node)
     for (guint i = 0; i < config->vms->len; i++) {
         const HaConfigVm *vm = config->vms->pdata[i];
         const HaNote *begun = ha_memory_begun(core->memory, vm->name);
-        if (vm->pin && vm->pin_reason == HA_REASON_DRAIN && begun && g_strcmp0(begun->from, node) == 0)
+        gboolean empties = vm->pin_reason == HA_REASON_DRAIN || g_strcmp0(vm->pin_by, HA_REPAIR_BY) == 0;
+        if (vm->pin && empties && begun && g_strcmp0(begun->from, node) == 0)
             return TRUE;
     }
     return FALSE;

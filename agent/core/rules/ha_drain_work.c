@@ -9,6 +9,7 @@
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/rules/ha_repair.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/rules/ha_wave.h"
 #include "agent/core/util/ha_sorted.h"
@@ -94,6 +95,19 @@ static gboolean last_resort(const HaCore *core, const HaConfigNode *node, HaDrai
     g_autofree char *why = ha_attempts_text(attempts);
     add_stay(wish, move->vm, why);
     return FALSE;
+}
+
+/* The rest of the VM's group has arrived on a target that has refused the VM, and the rule allows the drain no other.
+ * The repair (R42) takes the whole group to the host whose turn it is. */
+static gboolean is_left_to_repair(const HaCore *core, const HaPlanMove *move)
+{
+    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
+    if (!group || move->reason != HA_REASON_DRAIN || move->mode != HA_MOVE_LIVE ||
+        !ha_memory_attempts(core->memory, move->vm) ||
+        ha_override_of(core->view->config, move->from) != HA_OVERRIDE_NONE)
+        return FALSE;
+    g_autoptr(HaPlan) repair = ha_repair_plan(core, group);
+    return repair && !g_str_equal(((const HaPlanMove *)repair->moves->pdata[0])->to, move->to);
 }
 
 static gboolean is_ready(const HaCore *core, const HaConfigNode *node, HaDrainWork *wish, HaPlanMove *move)
@@ -278,7 +292,11 @@ HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node)
             add_stay(&wish, move->vm, OVER);
             continue;
         }
-        if (is_ready(core, node, &wish, move))
+        if (!is_ready(core, node, &wish, move))
+            continue;
+        if (is_left_to_repair(core, move))
+            wish.waiting = TRUE;
+        else
             g_ptr_array_add(wish.ready, move);
     }
     if (!over)

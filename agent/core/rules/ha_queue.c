@@ -9,6 +9,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -163,10 +164,20 @@ gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node)
     return n && n >= 2 * ha_core_moves_from(core, node);
 }
 
-/* Has the return of a VM failed that @vm has to stay together with? The repair would only take @vm back to it. */
-static gboolean returns_alone(const HaView *view, const HaConfigVm *vm)
+static gboolean is_on_drained_host(const HaView *view, const HaConfigVm *vm)
 {
-    const HaGroup *group = vm->pin_reason == HA_REASON_RETURN ? ha_plan_bound(view, vm->name) : NULL;
+    const char *at = ha_view_where(view, vm->name).node;
+    const HaConfigNode *node = at ? ha_config_find_node(view->config, at) : NULL;
+
+    return node && ha_node_wish(node)->kind == HA_WISH_DRAIN;
+}
+
+/* Has the move of a VM failed that @vm has to stay together with? After a return, the repair would only take @vm back
+ * to it. A repair that was to fetch that VM from a drained host would move @vm again at every retry. */
+static gboolean moves_alone(const HaView *view, const HaConfigVm *vm)
+{
+    gboolean repairs = g_strcmp0(vm->pin_by, HA_REPAIR_BY) == 0;
+    const HaGroup *group = repairs || vm->pin_reason == HA_REASON_RETURN ? ha_plan_bound(view, vm->name) : NULL;
     const char *from = group ? ha_move_source(view, vm) : NULL;
 
     if (!from || g_str_equal(from, vm->pin))
@@ -174,7 +185,7 @@ static gboolean returns_alone(const HaView *view, const HaConfigVm *vm)
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *other = view->config->vms->pdata[i];
         if (!other->pin && other->wanted_running && ha_plan_bound(view, other->name) == group &&
-            g_strcmp0(ha_view_where(view, other->name).node, from) == 0)
+            (repairs ? is_on_drained_host(view, other) : g_strcmp0(ha_view_where(view, other->name).node, from) == 0))
             return TRUE;
     }
     return FALSE;
@@ -200,7 +211,7 @@ const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
 {
     const char *why = ha_move_is_marked(vm) ? ends_marked(view, vm) : NULL;
 
-    return !why && returns_alone(view, vm) ? "a VM that it has to stay together with could not migrate" : why;
+    return !why && moves_alone(view, vm) ? "a VM that it has to stay together with could not migrate" : why;
 }
 
 static void keep_support(HaCore *core, GPtrArray *effects)

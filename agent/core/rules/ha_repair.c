@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The leader restores hard affinity and anti-affinity, one group at a time (docs/internals/states.md, rule R42). */
+#include "agent/core/rules/ha_repair.h"
+
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_mover.h"
@@ -76,7 +77,15 @@ static void begin(HaCore *core, const HaPlan *plan, GPtrArray *effects)
     ha_write(core, effects, changes, FALSE, notes, 0, NULL);
 }
 
-/* The hosts' reports come often enough to wake it. */
+HaPlan *ha_repair_plan(const HaCore *core, const HaGroup *group)
+{
+    HaLimits limits = ha_core_limits(core);
+    g_autoptr(HaPlan) plan = ha_plan_repair(core->view, &limits, group, ha_memory_tried(core->memory));
+
+    return plan && is_settled(core->view, group) ? g_steal_pointer(&plan) : NULL;
+}
+
+/* One group at a time. The hosts' reports come often enough to wake it. */
 static void act(HaCore *core, GPtrArray *effects)
 {
     const HaView *view = core->view;
@@ -87,11 +96,10 @@ static void act(HaCore *core, GPtrArray *effects)
     look->next_ms = view->now_ms + LOOK_MS;
     guint planned = look->planned;
     look->planned = 0;
-    HaLimits limits = ha_core_limits(core);
     for (guint i = 0; i < view->config->groups->len; i++) {
         const HaGroup *group = view->config->groups->pdata[i];
-        g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, ha_memory_tried(core->memory));
-        if (!plan || !is_settled(view, group) || !keeps_limits(core, plan))
+        g_autoptr(HaPlan) plan = ha_repair_plan(core, group);
+        if (!plan || !keeps_limits(core, plan))
             continue;
         if (has_member_to_start(view, group) && hash_of(plan) != planned)
             look->planned = hash_of(plan);

@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ha_repair - the leader restores hard affinity and anti-affinity (docs/internals/states.md, rule R42). */
+#pragma once
+
+#include "agent/core/ha_core.h"
+
+/** ha_repair_plan - the repair of @group that is due. Returns: (transfer full) at least one move; NULL if none is. */
+HaPlan *ha_repair_plan(const HaCore *core, const HaGroup *group);
