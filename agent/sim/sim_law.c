@@ -173,8 +173,11 @@ void sim_law_pins(Sim *sim, const GPtrArray *changes)
 {
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
-        if (change->kind == HA_CHANGE_PIN_SET && !sim_law_is_adopted(change->value))
-            check_pin(sim, &sim->vms[sim_find_vm(sim, change->vm)], sim_find_node(sim, change->node));
+        if (change->kind != HA_CHANGE_PIN_SET || sim_law_is_adopted(change->value))
+            continue;
+        guint vm = sim_find_vm(sim, change->vm), to = sim_find_node(sim, change->node);
+        if (!sim_host_has(sim, to, vm)) /* a pin on the VM's own host moves nothing */
+            check_pin(sim, &sim->vms[vm], to);
     }
 }
 

@@ -81,7 +81,7 @@ void ha_mover_mark(const HaView *view, GPtrArray *changes)
         HaChange *change = changes->pdata[i];
         gboolean migrates = change->kind == HA_CHANGE_PIN_SET && change->mode == HA_MOVE_LIVE;
         const char *from = migrates ? ha_mover_source(view, ha_config_find_vm(config, change->vm)) : NULL;
-        if (!from)
+        if (!from || g_str_equal(from, change->node))
             continue;
         g_autofree char *mark = ha_mark_format(++id, from, change->node);
         gboolean anchored = supports_anchor(view, from) && supports_anchor(view, change->node);

@@ -379,7 +379,7 @@ static const HaProblem migration[] = {
         "The VM keeps running on the source host. If the retries also fail, fix the error that the message and 'hactl "
         "migrate history' show."},
     {"move-held", STATUS, 0, "a VM is held on its host against a constraint",
-        "The VM has migrated, but a Pacemaker constraint would move it to a host that is being emptied or cannot take "
+        "A Pacemaker constraint would move the VM to a host that is being emptied or cannot take "
         "it. hactl holds the VM where it is until that changes. The VM is still protected, and can be drained or "
         "evacuated. Remove the constraint that the message names if you no longer need it."},
     {"move-lost", STATUS, 0, "a migration did not finish",

@@ -7,6 +7,10 @@
  * leader reports the move as completed, and from that event every core knows that the VM is at rest. The view then has
  * HaConfigVm.kept_on instead of the pin, so the VM can be changed, drained and evacuated like any other, and its next
  * move replaces the pin.
+ *
+ * A *retry hold* is a kept pin that follows no arrival. It holds a VM on a host that is being emptied, from before the
+ * cleanup of a failed migration until the drain's next attempt. Without it, Pacemaker would repeat a migration of its
+ * own after every cleanup, and the drain would never get its turn.
  */
 #pragma once
 
@@ -17,6 +21,16 @@ void ha_move_kept_find(HaCore *core);
 
 /** ha_move_kept_is_reported - has the end of the move that @vm's pin belongs to been reported? */
 gboolean ha_move_kept_is_reported(const HaCore *core, const HaConfigVm *vm);
+
+/** ha_move_kept_is_retry_hold - is @vm's pin, or its kept pin, a retry hold? */
+gboolean ha_move_kept_is_retry_hold(const HaConfigVm *vm);
+
+/**
+ * ha_move_kept_retry_hold - the change to write before @vm's failed migration is cleaned up.
+ * @foreign: Pacemaker began that migration.
+ * Returns: (transfer full); NULL if the VM needs no retry hold, or if one would not keep it on its host.
+ */
+HaChange *ha_move_kept_retry_hold(const HaCore *core, const HaConfigVm *vm, gboolean foreign);
 
 /* What the leader does with the pin of a VM that has arrived. */
 typedef enum {

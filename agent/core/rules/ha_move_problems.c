@@ -35,7 +35,7 @@ static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findin
     HaDraw draw = ha_draw_from(view, vm, vm->kept_on);
 
     if (!draw.node) {
-        if (!end || ABS(view->now_s - end->time_s) >= KEPT_SETTLED_S)
+        if (!ha_move_kept_is_retry_hold(vm) && (!end || ABS(view->now_s - end->time_s) >= KEPT_SETTLED_S))
             add_unexplained(vm, findings);
         return;
     }

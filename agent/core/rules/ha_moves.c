@@ -39,6 +39,7 @@ typedef struct {
     char *cancel_node;                      /* we asked for its migration's end there; NULL not */
     gboolean own_failure;                   /* its failed migration was ours */
     gboolean foreign;                       /* it was not: cleaned up with a growing delay */
+    gboolean held;                          /* cleaned up under a retry hold, which hactl has not ended since */
     char *cancelled_by;                     /* an admin took it back; NULL not */
     const char *ended_for;                  /* static: why the leader cancelled it; NULL not */
     gint64 landed_since_ms;
@@ -380,6 +381,17 @@ static gboolean outlives_cleanup(const Pass *pass, const HaConfigVm *vm, const M
     return TRUE;
 }
 
+/* Returns: whether the cleanup waits, for its delay or for the write of a retry hold. With the hold, Pacemaker does not
+ * try again, so no delay is needed. If it has done so all the same, the VM gets no second hold. */
+static gboolean cleanup_waits(const Pass *pass, const HaConfigVm *vm, Move *mark, const char *error)
+{
+    gboolean delayed = foreign_waits(pass, vm, mark, error);
+    HaChange *hold = mark->held ? NULL : ha_move_kept_retry_hold(pass->core, vm, mark->foreign);
+    if (hold)
+        g_ptr_array_add(pass->due->revoke, hold);
+    return hold || (delayed && !ha_move_kept_is_retry_hold(vm));
+}
+
 static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
@@ -392,7 +404,7 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
         ha_wake_at(core, mark->cleanup_sent_ms + HA_REPEAT_MS);
         return;
     }
-    if (outlives_cleanup(pass, vm, mark) || wait_for_reason(pass, vm, mark) || foreign_waits(pass, vm, mark, error))
+    if (outlives_cleanup(pass, vm, mark) || wait_for_reason(pass, vm, mark) || cleanup_waits(pass, vm, mark, error))
         return;
     const char *arrived = ha_stray_missing(core->view, vm);
     if (arrived) { /* a clean-up of the source alone would have it started a second time, wherever the scores say */
@@ -405,6 +417,7 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
         return; /* the probe that follows might find the guest off, and Pacemaker would start it */
     uncancel(pass, vm->name, ha_move_source(core->view, vm), mark);
     mark->cleanup_sent_ms = core->view->now_ms;
+    mark->held |= ha_move_kept_is_retry_hold(vm);
     g_free(mark->cleaned_key);
     mark->cleaned_key = g_strdup(failure_key(vm));
     ha_tool_run(core, pass->effects, HA_EFFECT_CLEANUP, vm->name, NULL);
@@ -439,6 +452,7 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
         mark->refresh_node = g_strdup(vm->pin);
     }
     gboolean releases = step == HA_KEPT_RELEASE;
+    mark->held = FALSE;
     GPtrArray *changes = releases ? pass->due->revoke : pass->due->landed;
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
     gboolean repaired_home = vm->pin_reason == HA_REASON_BALANCE && g_strcmp0(vm->home, vm->pin) == 0;
@@ -520,6 +534,8 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     }
     if (!vm->pin || (state != HA_MOVE_LANDED && vm->wanted_running))
         mark->took_ms = 0;
+    if (vm->pin && !ha_foreign_move_is(vm) && !ha_move_kept_is_retry_hold(vm))
+        mark->held = FALSE;
     ha_move_watch(core, vm);
     if (state != HA_MOVE_PINNED)
         mark->idle_pin_since_ms = 0;

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A constraint, a hook or a backup holds up a migration. hactl names the obstacle, and goes on by itself when it has gone.
-#   obstacles.sh [constraint|hook|failing|balance|busy]...
+#   obstacles.sh [constraint|hook|retry|failing|balance|busy]...
 source "$(dirname "$0")/../common/lib.sh"
 # shellcheck source=tests/lab/cases/common/hook_lib.sh
 source "$(dirname "$0")/../common/hook_lib.sh"
@@ -62,6 +62,23 @@ part_hook() {
     say "a drain and a return go on when a hook no longer refuses"
 }
 
+part_retry() {
+    local foreign='.kind == "move-begun" and .vm == "db" and .reason == "admin"' begun
+    veto node3
+    on "$ADMIN" cibadmin --create --scope constraints --xml-text "<rsc_location id='test-db' rsc='db' node='node2' score='5000'/>"
+    until_true 60 "the hook has refused Pacemaker's migration" told '.kind == "move-failed" and .vm == "db"'
+    expect 3 hactl drain node3
+    begun=$(count_events "$foreign")
+    allow
+    until_true 120 "the drain has gone on by itself" drained node3
+    told '.kind == "move-landed" and .vm == "db" and .reason == "drain"' || fail "the drain did not migrate db"
+    ((begun <= 2)) || fail "Pacemaker began the migration of db $begun times"
+    until_true 90 "db has followed its constraint" rests '.node == "node2"'
+    until_true 30 "no VM is being migrated" all_run
+    assert_clean
+    say "a drain gets its turns although Pacemaker would retry a migration of its own"
+}
+
 part_failing() {
     veto node3
     on "$ADMIN" cibadmin --create --scope constraints --xml-text "<rsc_location id='test-db' rsc='db' node='node3' score='-INFINITY'/>"
@@ -96,7 +113,7 @@ part_busy() {
     say "a drain waits for a backup that has only just begun"
 }
 
-(($#)) || set -- constraint hook failing balance busy
+(($#)) || set -- constraint hook retry failing balance busy
 for part; do
     begin node3
     "part_$part"
