@@ -61,7 +61,7 @@ char *cli_view_alert(const Hactl__ViewNode *node)
 
 const char *cli_view_reason(const Hactl__ViewVm *vm)
 {
-    return ha_note_reason_text((HaReason)vm->move_reason, vm->move_alert);
+    return ha_note_reason_text((HaReason)vm->move_reason, vm->move_alert, vm->move_failback);
 }
 
 GPtrArray *cli_view_jobs_on(const Hactl__View *view, const char *node)

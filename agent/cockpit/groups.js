@@ -24,6 +24,7 @@ function rules(group) {
         group.only_on.length > 0 && _("only on $0 ($1)", list(group.only_on), firmly(group.only_on_strength)),
         group.prefer.length > 0 && _("prefer $0", list(group.prefer)),
         group.prefer_site && group.prefer_site.length > 0 && _("prefer site $0", list(group.prefer_site)),
+        group.failback === "yes" && _("failback after $0", duration(group.failback_delay_s * 1000)),
         group.after.length > 0 && _("started after $0", list(group.after)),
         group.ready !== "started" && _("dependent groups wait until $0", ready[group.ready]),
         group.evacuation === "never" && _("never migrated by a drain"),

@@ -5,7 +5,7 @@ import { _, number } from "./words.js";
 /* What a new group has (agent/core/model/ha_group.c), as it is typed after "KEY=". A test compares them with hactl's. */
 export const DEFAULTS = {
     tier: "3", restarts: "2", restart_window_s: "600", evacuation: "live", affinity: "none", affinity_strength: "soft", apart_by: "host", only_on: "", only_on_strength: "soft", prefer: "", prefer_site: "",
-    prefer_strength: "soft", after: "", ready: "started", ready_port: "0", ready_delay_s: "0", migration: "default", alert: "evacuate", balance: "auto", on_shutdown: "restart", on_storage_loss: "restart",
+    prefer_strength: "soft", failback: "no", failback_delay_s: "300", after: "", ready: "started", ready_port: "0", ready_delay_s: "0", migration: "default", alert: "evacuate", balance: "auto", on_shutdown: "restart", on_storage_loss: "restart",
     storage_loss_delay_s: "30", start_s: "120", shutdown_s: "280", health: "", health_delay_s: "120", health_every_s: "10", health_misses: "3", on_unhealthy: "report", health_restarts: "3", health_window_s: "86400", health_dump: "no",
 };
 
@@ -29,6 +29,8 @@ export const sections = () => [
         { key: "prefer", label: _("Preferred hosts"), names: "hosts" },
         { key: "prefer_site", label: _("Preferred sites"), names: "sites" },
         { key: "prefer_strength", label: _("Strength of the preference"), choices: strengths(), when: values => values.prefer !== "" || values.prefer_site !== "" },
+        { key: "failback", label: _("Failback"), choices: { no: _("leave the VMs where they are"), yes: _("migrate the VMs back to a preferred host") }, when: values => values.prefer !== "" || values.prefer_site !== "" || values.failback === "yes" },
+        { key: "failback_delay_s", label: _("Time that the host has to be healthy"), when: values => values.failback === "yes" },
     ]],
     [_("Priority and start order"), [
         { key: "tier", label: _("Tier"), choices: { 1: _("1 (recovered first)"), 2: "2", 3: "3", 4: "4", 5: _("5 (recovered last)") } },

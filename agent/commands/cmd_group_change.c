@@ -160,6 +160,7 @@ static CliExit cmd_group_remove(CliRun *run, GError **error)
     "               apart_by=host|site\n"                                                                              \
     "               only_on=NODE,... only_on_strength=soft|hard\n"                                                     \
     "               prefer=NODE,... prefer_site=SITE,... prefer_strength=soft|hard\n"                                  \
+    "               failback=no|yes failback_delay_s=N\n"                                                              \
     "  Start order  after=GROUP,... ready=started|agent|tcp ready_port=N\n"                                            \
     "               ready_delay_s=N\n"                                                                                 \
     "  Migration    evacuation=live|live-or-restart|never|stop migration=POLICY\n"                                     \

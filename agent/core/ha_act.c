@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/migration/ha_carry.h"
 #include "agent/core/model/ha_discovery.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/history/ha_note_query.h"
 #include "agent/core/util/ha_sorted.h"
@@ -79,6 +80,7 @@ HaNote *ha_move_note(const HaCore *core, HaNoteKind kind, const HaConfigVm *vm, 
     note->from = g_strdup(begun && begun->from ? begun->from : ha_move_source(core->view, vm));
     note->to = g_strdup(vm->pin);
     note->reason = vm->pin_reason;
+    note->failback = ha_failback_moves(vm);
     note->mode = vm->pin_mode;
     if (ha_hardware_evacuates(vm))
         note->alert = begun && begun->alert ? g_strdup(begun->alert) : ha_hardware_cause(core->view, note->from);

@@ -164,6 +164,7 @@ static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
         entry->first_s = note->time_s;
     entry->last_s = note->time_s;
     attempts->reason = note->reason;
+    attempts->failback = note->failback;
     attempts->mode = note->mode;
     attempts->restarted |= note->mode == HA_MOVE_RESTART;
     attempts->fatal = note->mode == HA_MOVE_LIVE && note->vm_down;

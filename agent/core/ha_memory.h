@@ -28,6 +28,7 @@ typedef struct {
     HaMoveMode mode;    /* likewise */
     gboolean restarted; /* one of the moves that failed was a stop and start */
     gboolean fatal;     /* the last one was a live migration that the VM did not survive */
+    gboolean failback;  /* the last one was a failback */
 } HaAttempts;
 
 /** ha_attempts_text - "migration failed 3 times, last error: ...". Returns: (transfer full). */

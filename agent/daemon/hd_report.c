@@ -21,6 +21,7 @@ void hd_report_now(HdDaemon *daemon)
     report->newest_note = ha_core_newest_note(daemon->core);
     report->history = TRUE;
     report->knows_start_s = TRUE;
+    report->knows_failback = TRUE;
     report->knows_config = TRUE;
     report->knows_suspend = TRUE;
     HD_PARTS_CALL(daemon, fill_report, report);

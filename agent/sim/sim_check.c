@@ -6,6 +6,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/sim/sim_beat.h"
 #include "agent/sim/sim_alert.h"
+#include "agent/sim/sim_failback.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
@@ -140,6 +141,7 @@ void sim_check_step(Sim *sim)
         check_bounds(sim, i);
     check_limits(sim);
     sim_beat_check(sim);
+    sim_failback_watch(sim);
 }
 
 /* ---- notes ---- */

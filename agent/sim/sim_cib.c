@@ -61,6 +61,7 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
                       : vm->parked == SIM_SHUTDOWN ? g_strdup(HA_SHUTDOWN_PARKED)
                       : vm->parked == SIM_RESTART ? g_strdup(HA_PARK_RESTART)
                                                   : g_strdup(sim_node_name(sim, vm->parked));
+    picture->placed = g_strdup(vm->placed);
     picture->unwell = g_strdup(vm->unwell);
     picture->probe_on = g_strdup(vm->probe_on);
     picture->probe_also = g_strdup(vm->probe_also);
@@ -100,6 +101,8 @@ static HaGroup *group_picture(const Sim *sim, const SimGroup *group)
         picture->affinity_strength = picture->only_on_strength = HA_RULE_SOFT;
     if (sim->plant == SIM_PLANT_CURFEW)
         picture->evacuation = HA_EVACUATE_STOP;
+    if (sim->plant == SIM_PLANT_HOMESICK)
+        picture->failback_delay_s = HA_FAILBACK_DELAY_MIN_S;
     if (sim->plant == SIM_PLANT_MEDDLE)
         picture->alert = HA_ALERT_EVACUATE;
     return picture;
@@ -138,6 +141,8 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
     ha_config_add_setting(config->properties, "node-health-base", G_STRINGIFY(SIM_HEALTH_BASE));
     if (sim->balance_level)
         ha_config_add_setting(config->properties, "hactl-balance-level", sim->balance_level);
+    if (sim->quiet)
+        ha_config_add_setting(config->properties, "hactl-balance-quiet", sim->quiet);
     if (sim->balance_memory)
         ha_config_add_setting(config->properties, "hactl-balance-memory", "even");
     if (sim->batch_limit)
@@ -322,6 +327,12 @@ static void apply(Sim *sim, const HaChange *change)
         SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
         g_free(vm->unwell);
         vm->unwell = g_strdup(change->value);
+        break;
+    }
+    case HA_CHANGE_PLACED_SET: {
+        SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
+        g_free(vm->placed);
+        vm->placed = g_strdup(change->value);
         break;
     }
     case HA_CHANGE_VM_RENAME:     /* no simulated admin asks for it */

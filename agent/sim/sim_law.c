@@ -6,6 +6,7 @@
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_check.h"
+#include "agent/sim/sim_failback.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_order.h"
@@ -203,8 +204,9 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
         sim->vms[sim_find_vm(sim, change->vm)].overrides = FALSE;
         if (parsed.pin_reason == HA_REASON_DRAIN)
             sim_override_decide(sim, node, effect->changes, sim_find_vm(sim, change->vm));
-        if (parsed.pin_reason == HA_REASON_BALANCE && !(sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
-                                                          g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0))
+        gboolean repairs = sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
+                           g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0;
+        if (!sim_failback_pin(sim, node, change) && parsed.pin_reason == HA_REASON_BALANCE && !repairs)
             check_balance(sim, node, effect->changes, &sim->vms[sim_find_vm(sim, change->vm)],
                 parsed.pin_by && strchr(parsed.pin_by, '@')); /* only admins are USER@HOST */
         g_free(parsed.pin_by);

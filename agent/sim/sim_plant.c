@@ -62,6 +62,7 @@ static const struct {
     [SIM_PLANT_VAGUE] = {"vague", SIM_UNNAMED},
     [SIM_PLANT_EAGER] = {"eager", SIM_SPINS},
     [SIM_PLANT_TIMID] = {"timid", SIM_RESTARTED},
+    [SIM_PLANT_HOMESICK] = {"homesick", SIM_UNTIMELY},
 };
 
 SimPlant sim_plant_find(const char *word, SimClass *ret_class)

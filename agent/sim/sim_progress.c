@@ -11,10 +11,11 @@
 #include "agent/sim/sim_work.h"
 
 #define LOOK_MS 5000
-#define QUIET_MS 30000     /* without possible work: then it is all done */
-#define AWAIT_MS 10800000  /* new work keeps coming up for so long: VMs go round in circles */
-#define NAMED_MS 120000    /* by then a problem names the obstacle */
-#define COOLDOWN_MS 900000 /* ha_balance.c: the balancer leaves a VM alone that has just migrated */
+#define QUIET_MS 30000            /* without possible work: then it is all done */
+#define AWAIT_MS 10800000         /* new work keeps coming up for so long: VMs go round in circles */
+#define NAMED_MS 120000           /* by then a problem names the obstacle */
+#define COOLDOWN_MS 900000        /* ha_balance.c: the balancer leaves a VM alone that has just migrated */
+#define FAILBACK_RETRY_MS 1800000 /* ha_failback_due.c: in addition to the delay of other moves */
 #define MINUTE_MS 60000
 #define BEGINS_PER_MINUTE 6
 
@@ -30,7 +31,8 @@ typedef struct {
 
 struct SimProgress {
     gboolean watching;
-    gint64 busy_ms; /* when some work was last seen to be possible */
+    gboolean setback; /* some migration has not completed */
+    gint64 busy_ms;   /* when some work was last seen to be possible */
     Watch vms[SIM_VMS_MAX];
 };
 
@@ -69,8 +71,11 @@ static gboolean is_sound(const Sim *sim)
 
 /* ---- work that is possible gets done ---- */
 
-static gint64 allowed_ms(const Sim *sim, const Watch *watch)
+static gint64 allowed_ms(const Sim *sim, guint vm, const Watch *watch)
 {
+    if (watch->work.kind == SIM_WORK_FAILBACK)
+        return SIM_PROGRESS_MS + sim->vms[vm].group->policy->failback_delay_s * (gint64)1000 +
+               (sim->progress->setback ? FAILBACK_RETRY_MS : 0);
     gboolean cools = watch->work.kind == SIM_WORK_BALANCE && !sim->balance_asked;
     return SIM_PROGRESS_MS + (cools ? COOLDOWN_MS : 0);
 }
@@ -80,7 +85,7 @@ static void check_done(Sim *sim, guint vm, Watch *watch, gboolean possible)
     gint64 waited_ms = held_ms(sim, &watch->possible_ms, possible);
     if (possible)
         sim->progress->busy_ms = sim->now_ms;
-    if (waited_ms > allowed_ms(sim, watch))
+    if (waited_ms > allowed_ms(sim, vm, watch))
         sim_fail(sim, SIM_STALLED, "the %s of %s on %s has been possible for %d s, and is not done",
             sim_work_noun(watch->work.kind), sim->vms[vm].name, sim_node_name(sim, watch->work.from),
             (int)(waited_ms / 1000));
@@ -129,11 +134,13 @@ static gboolean is_named(const Sim *sim, const SimVm *vm, const SimWork *work, c
     return waits && explained;
 }
 
-/* Balancing is free to choose other VMs, and a shutdown has its own deadline. */
+/* Balancing is free to choose other VMs, and a shutdown has its own deadline. A preference that cannot be met is no
+ * problem. */
 static void check_named(Sim *sim, guint vm, Watch *watch, gboolean waits)
 {
     const SimWork *work = &watch->work;
-    waits = waits && work->kind != SIM_WORK_NONE && work->kind != SIM_WORK_BALANCE && work->kind != SIM_WORK_SHUTDOWN;
+    waits = waits && work->kind != SIM_WORK_NONE && work->kind != SIM_WORK_BALANCE && work->kind != SIM_WORK_SHUTDOWN &&
+            work->kind != SIM_WORK_FAILBACK;
     const char *words = waits ? sole_obstacle(sim, vm, work) : NULL;
     if (held_ms(sim, &watch->unnamed_ms, waits && !is_named(sim, &sim->vms[vm], work, words)) > NAMED_MS)
         sim_fail(sim, SIM_UNNAMED, "the %s of %s on %s waits, and no problem has named %s%s for %d s",
@@ -249,6 +256,7 @@ void sim_progress_note(Sim *sim, const HaNote *note)
     if (note->kind == HA_NOTE_DRAIN_BEGUN || note->kind == HA_NOTE_DRAIN_CANCELLED ||
         note->kind == HA_NOTE_RETURN_BEGUN)
         forget_begins(sim);
+    sim->progress->setback |= note->kind >= HA_NOTE_MOVE_FAILED && note->kind <= HA_NOTE_MOVE_CANCELLED;
     if (note->kind == HA_NOTE_MOVE_FAILED && note->vm && !(note->text && strstr(note->text, SIM_LIFE_HOOK)))
         sim->progress->vms[sim_find_vm(sim, note->vm)].failures++;
     for (guint i = 0; note->kind == HA_NOTE_RETURN_DONE && i < sim->n_vms; i++) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_work.h"
 
+#include "agent/sim/sim_failback.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_placement.h"
@@ -10,7 +11,7 @@
 const char *sim_work_noun(SimWorkKind kind)
 {
     static const char *const nouns[SIM_WORKS] = {"nothing", "drain", "evacuation", "migration for the host's shutdown",
-        "return", "migration for a hard rule", "balancing", "end of the migration"};
+        "return", "migration for a hard rule", "balancing", "failback", "end of the migration"};
     return nouns[kind];
 }
 
@@ -127,6 +128,8 @@ SimWork sim_work_of(const Sim *sim, guint index, gboolean returns)
         return (SimWork){SIM_WORK_RETURN, at, 1U << vm->home, 0};
     if ((targets = repairs(sim, index, at)))
         return (SimWork){SIM_WORK_REPAIR, at, targets, 0};
+    if ((targets = sim_failback_targets(sim, vm, at)))
+        return (SimWork){SIM_WORK_FAILBACK, at, targets, 0};
     if (may_balance(sim) && (targets = evens(sim, vm, at)))
         return (SimWork){SIM_WORK_BALANCE, at, targets, 0};
     return (SimWork){SIM_WORK_NONE, at, 0, 0};

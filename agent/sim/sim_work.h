@@ -16,6 +16,7 @@ typedef enum {
     SIM_WORK_RETURN,
     SIM_WORK_REPAIR, /* of a hard rule */
     SIM_WORK_BALANCE,
+    SIM_WORK_FAILBACK,
     SIM_WORK_FINISH, /* it has arrived, and its move is still in the CIB */
     SIM_WORKS
 } SimWorkKind;

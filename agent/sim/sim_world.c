@@ -220,6 +220,7 @@ static void clear_vm(SimVm *vm)
     g_free(vm->movers);
     g_free(vm->off);
     g_free(vm->unwell);
+    g_free(vm->placed);
     g_free(vm->probe_on);
     g_free(vm->probe_also);
     for (guint i = 0; i < SIM_NODES_MAX; i++)

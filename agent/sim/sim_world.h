@@ -15,6 +15,7 @@
  *   sim_truth      what hactl says is true; sim_stay: where each VM has run
  *   sim_law        the promises about groups
  *   sim_progress   work that can be done gets done; sim_work: what is owed; sim_placement: what is possible
+ *   sim_failback   VMs return to their preferred hosts, but never too early
  *   sim_freeze     a hactld that stands still for a while
  *   sim_alert      hosts whose hardware warns
  *   sim_life       ordinary events: hooks, location constraints, disk jobs, guests that end, edits
@@ -129,6 +130,7 @@ typedef enum {
     SIM_PLANT_VAGUE,       /* the agent does not say that a hook has refused */
     SIM_PLANT_EAGER,       /* the core retries without a delay, and without end */
     SIM_PLANT_TIMID,       /* a host that shuts down reports snapshots of its VMs, which prevent migrations */
+    SIM_PLANT_HOMESICK,    /* the core takes every group's failback delay for the shortest */
     SIM_PLANTS
 } SimPlant;
 
@@ -247,6 +249,7 @@ typedef struct {
     gint64 locked_until_ms;
     /* the CIB's configuration */
     guint pin, home, parked; /* SIM_NOBODY none */
+    char *placed;            /* nullable: hactl-placed */
     char *pin_text;
     gint64 mark; /* not 0: the pin is a mark with this id */
     guint mark_from;
@@ -290,6 +293,7 @@ typedef struct {
     guint boots;
     gint64 down_since_ms, down_ms;
     /* what the checkers remember */
+    guint chosen_by_admin, boots_then; /* bit mask: the target of its last move, if that was a `hactl migrate` */
     gboolean unsure;  /* the source of somebody else's migration died before its end was on record */
     gboolean excused; /* its host died, or an admin asked: it may be stopped and started, until that has passed */
 } SimVm;
@@ -298,6 +302,8 @@ typedef struct {
     char *name;
     guint64 mem_mib;
     guint cores;
+    gboolean older; /* its hactld does not know failback */
+    gint64 fit_ms, unfit_ms; /* when it last became fit, and unfit, for a failback: sim_failback.c */
     gboolean away; /* it is off when the simulation begins */
     /* host */
     gboolean powered, libvirt;
@@ -398,6 +404,7 @@ struct Sim {
     char *shutdown;            /* nullable: the property HA_SHUTDOWN_PROPERTY (sim_shutdown.c) */
     gboolean maintenance, startup_unfenced; /* the properties maintenance-mode and startup-fencing=false */
     const char *balance_level; /* the property, nullable; static */
+    const char *quiet;         /* hactl-balance-quiet, nullable; interned */
     gboolean balance_memory;   /* hactl-balance-memory=even */
     gboolean balance_asked;    /* an admin has asked for even memory in a cluster at rest, and nothing is in the way */
     gboolean uncounted;        /* placement-strategy=default: the hosts alone see to their memory; else: utilization */

@@ -4,13 +4,15 @@
 #include "agent/wire/wire_result.h"
 #include "agent/wire/wire_text.h"
 
-/* A group without sites and start_s has the bytes that earlier versions send. HA_FIELD_OPTIONAL would print "host" as
- * null in JSON. */
+/* A group without sites, start_s and failback has the bytes that earlier versions send. HA_FIELD_OPTIONAL would print
+ * "host" as null in JSON. */
 static void put_group(WireArena *arena, gconstpointer object, gpointer out)
 {
     Hactl__Group *message = out;
     message->has_apart_by = message->apart_by != HA_APART_BY_HOST;
     message->has_start_s = message->start_s != HA_START_DEFAULT_S;
+    message->has_failback = message->failback != HA_FAILBACK_NO;
+    message->has_failback_delay_s = message->failback_delay_s != HA_FAILBACK_DELAY_DEFAULT_S;
 }
 
 static gboolean check_group(gconstpointer in, GError **error)
@@ -23,6 +25,7 @@ static void read_group(gconstpointer in, gpointer object)
 {
     HaGroup *group = object;
     group->storage_loss_delay_s = MAX(group->storage_loss_delay_s, HA_STORAGE_DELAY_MIN_S);
+    group->failback_delay_s = MAX(group->failback_delay_s, HA_FAILBACK_DELAY_MIN_S);
     ha_group_sort(group);
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_override.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/storage/ha_vm_hold.h"
@@ -138,6 +139,8 @@ static void put_config_vm(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *messa
     message->group = vm->group;
     message->definition = vm->definition;
     message->home = vm->home;
+    if (vm->placed)
+        message->placed = (char *)ha_failback_placed(b->view->config, vm, ha_view_where(b->view, vm->name).node);
     if (ha_park_restarts(vm))
         WIRE_SET(message, restarting, TRUE);
     else if (ha_shutdown_parked(vm))
@@ -262,6 +265,8 @@ static void put_vm(Builder *b, const char *name, Hactl__ViewVm *message)
     put_move(b, &move, &where, message);
     if (move.evacuated)
         message->move_alert = wire_arena_prose(b->arena, wire_arena_keep(b->arena, ha_core_move_alert(b->core, name, &move)));
+    if (ha_failback_moves(known))
+        WIRE_SET(message, move_failback, TRUE);
     if (known != NULL)
         put_way_out(b, known, message);
     if (known != NULL && known->pin != NULL && ha_draw_from(b->view, known, known->pin).node != NULL)

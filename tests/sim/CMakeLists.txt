@@ -83,7 +83,7 @@ add_test(NAME sim.regressions-life
     COMMAND hactl-sim search --life --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions-life.txt)
 list(APPEND HA_SIM_TESTS sim.search-life sim.search-life-5 sim.search-life-utilization sim.search-life-pins
     sim.regressions-life)
-foreach(bug stale-job vague eager timid)
+foreach(bug stale-job vague eager timid homesick)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --life --hosts 3 --uncounted --seeds 5000 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()

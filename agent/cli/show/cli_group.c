@@ -175,6 +175,8 @@ static char *rules_text(const HaGroup *group)
         add_rule(text, group->prefer_strength, "prefer", group->prefer);
     if (group->prefer_site->len)
         add_rule(text, group->prefer_strength, "prefer site", group->prefer_site);
+    if (group->failback == HA_FAILBACK_YES)
+        add_rule(text, HA_RULE_SOFT, "failback", NULL);
     if (group->after->len)
         add_rule(text, HA_RULE_SOFT, "after", group->after);
     return g_string_free(text, FALSE);

@@ -166,6 +166,8 @@ static void add_move(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_text(json, "to", vm->move_to);
     cli_json_text(json, "reason", vm->has_move_reason ? ha_reason_word((HaReason)vm->move_reason) : NULL);
     cli_json_text(json, "alert", vm->move_alert);
+    if (vm->move_failback)
+        cli_json_bool(json, "failback", TRUE);
     cli_json_text(json, "mode", ha_move_mode_word((HaMoveMode)vm->move_mode));
     cli_json_int(json, "attempts_failed", vm->attempts);
     cli_json_known(json, "retry_in_ms", vm->retry_in_ms > 0, vm->retry_in_ms);
@@ -209,6 +211,8 @@ void cli_json_vm(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_text(json, "differs", vm->differs);
     cli_json_bool(json, "definition_waits", cli_view_definition_waits(vm));
     cli_json_text(json, "home", vm->home);
+    if (vm->placed)
+        cli_json_text(json, "placed", vm->placed);
     cli_json_text(json, "parked", vm->parked);
     cli_json_bool(json, "restarting", vm->restarting);
     cli_json_known(json, "shutdown_since_s", vm->has_off_since_s, vm->off_since_s);

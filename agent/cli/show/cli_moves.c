@@ -186,6 +186,8 @@ static void add_now(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_text(json, "to", vm->move_to);
     cli_json_text(json, "reason", vm->has_move_reason ? ha_reason_word((HaReason)vm->move_reason) : NULL);
     cli_json_text(json, "alert", vm->move_alert);
+    if (vm->move_failback)
+        cli_json_bool(json, "failback", TRUE);
     cli_json_text(json, "mode", ha_move_mode_word((HaMoveMode)vm->move_mode));
     cli_json_text(json, "state", ha_move_state_word((HaMoveState)vm->move));
     cli_json_known(json, "progress_permille", known, known ? cli_moves_progress(migration) : 0);
@@ -315,7 +317,7 @@ void cli_moves_history(const CliStyle *style, const GPtrArray *ended, gint64 now
         cli_table_cell(table, CLI_PLAIN, note->vm);
         cli_table_cell(table, CLI_PLAIN, note->from);
         cli_table_cell(table, CLI_PLAIN, note->to);
-        cli_table_cell(table, CLI_PLAIN, ha_note_reason_text(note->reason, note->alert));
+        cli_table_cell(table, CLI_PLAIN, ha_note_reason_text(note->reason, note->alert, note->failback));
         cli_table_cell(table, result_colour(note), result_text(note));
         cli_table_take(table, CLI_PLAIN, note->value ? cli_format_duration((gint64)note->value) : NULL);
         cli_table_take(table, CLI_PLAIN, took && took->forecast_ms ? cli_format_duration(took->forecast_ms) : NULL);
@@ -369,7 +371,7 @@ void cli_moves_detail(const CliStyle *style, const HaNote *note, gint64 now_s, G
     g_autofree char *clock = cli_format_clock(note->time_s, now_s);
     field(style, out, note->mode == HA_MOVE_RESTART ? "Last move" : "Last migration",
         g_strdup_printf("%s -> %s, %s, %s at %s", note->from ? note->from : "?", note->to ? note->to : "?",
-            ha_note_reason_text(note->reason, note->alert), result_text(note), clock));
+            ha_note_reason_text(note->reason, note->alert, note->failback), result_text(note), clock));
     field(style, out, "Duration", note->value ? cli_format_duration((gint64)note->value) : NULL);
     field(style, out, "Expected", note->transfer ? forecast_words(note->transfer) : NULL);
     if (note->transfer)
@@ -390,6 +392,8 @@ void cli_moves_history_json(JsonBuilder *json, const GPtrArray *ended)
         cli_json_text(json, "to", note->to);
         cli_json_text(json, "reason", ha_reason_word(note->reason));
         cli_json_text(json, "alert", note->alert);
+        if (note->failback)
+            cli_json_bool(json, "failback", TRUE);
         cli_json_text(json, "result", result_word(note->kind));
         if (note->mode == HA_MOVE_RESTART)
             cli_json_text(json, "mode", ha_move_mode_word(note->mode));

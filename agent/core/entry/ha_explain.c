@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/entry/ha_explain_rules.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_start_failed.h"
@@ -155,12 +156,12 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
         say(lines, "a %s%s%s is under way (state: %s, reason: %s)", ha_note_move_noun(status.mode),
             !status.to ? "" : status.mode == HA_MOVE_RESTART ? " on " : " to ",
             status.to ? status.to : "", ha_move_wait_text(status.state, status.wait),
-            ha_note_reason_text(status.reason, alert));
+            ha_note_reason_text(status.reason, alert, ha_failback_moves(vm)));
     gboolean started = say_started(core, vm, begun, lines);
     if (begun)
         say(lines, "last %s%s: from %s to %s (reason: %s): %s", ha_note_move_noun(begun->mode),
             started ? " before that" : "", begun->from ? begun->from : "an unknown host",
-            begun->to ? begun->to : "an unknown host", ha_note_reason_text(begun->reason, begun->alert),
+            begun->to ? begun->to : "an unknown host", ha_note_reason_text(begun->reason, begun->alert, begun->failback),
             begun->text ? begun->text : "no details recorded");
     else if (!started && status.state == HA_MOVE_NONE && ha_view_where(core->view, vm->name).node)
         say(lines, "no migration of the VM is recorded in the last %u event%s: Pacemaker started it on its current host",

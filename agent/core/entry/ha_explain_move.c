@@ -79,8 +79,8 @@ GPtrArray *ha_explain_moves(const HaCore *core, const char *vm)
         if (begun->kind != HA_NOTE_MOVE_BEGUN || g_strcmp0(begun->vm, vm) != 0)
             continue;
         g_autofree char *ago = age(core->view->now_s - begun->time_s), *end = end_text(core, begun, end_of(notes, i));
-        g_autofree char *reason = g_strconcat(
-            ha_note_reason_text(begun->reason, begun->alert), begun->alert ? ", " : NULL, begun->alert, NULL);
+        g_autofree char *reason = g_strconcat(ha_note_reason_text(begun->reason, begun->alert, begun->failback),
+            begun->alert ? ", " : NULL, begun->alert, NULL);
         restarts += begun->mode == HA_MOVE_RESTART;
         g_ptr_array_add(lines,
             g_strdup_printf("%s ago %sfrom %s to %s (reason: %s): %s; %s%s%s", ago,

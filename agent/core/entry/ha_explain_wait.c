@@ -4,6 +4,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_drain_work.h"
+#include "agent/core/rules/ha_failback_due.h"
 #include "agent/core/rules/ha_move_problems.h"
 
 /* Returns: (transfer full). */
@@ -20,6 +21,18 @@ static char *queued_text(const HaCore *core, const HaConfigVm *vm, const HaMoveS
     return g_strdup_printf("the VM should leave %s, and is waiting for its turn", status->from);
 }
 
+static void say_failback(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
+{
+    g_autoptr(GPtrArray) obstacles = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(HaPlan) plan = ha_failback_due_plan(core, vm, obstacles);
+
+    if (plan)
+        g_ptr_array_add(
+            lines, g_strdup_printf("failback to %s is due, and begins when no other VM is being moved", plan->node));
+    for (guint i = 0; !plan && i < obstacles->len; i++)
+        g_ptr_array_add(lines, g_strconcat("no failback yet: ", obstacles->pdata[i], NULL));
+}
+
 void ha_explain_waiting(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
 {
     HaMoveStatus status = ha_core_move(core, vm->name);
@@ -27,6 +40,8 @@ void ha_explain_waiting(const HaCore *core, const HaConfigVm *vm, GPtrArray *lin
 
     if (status.state == HA_MOVE_QUEUED)
         g_ptr_array_add(lines, queued_text(core, vm, &status));
+    if (ha_failback_due_is_away(core->view, vm))
+        say_failback(core, vm, lines);
     ha_move_problems_add(core, problems);
     for (guint i = 0; i < problems->len; i++) {
         const HaFinding *problem = problems->pdata[i];

@@ -117,6 +117,7 @@ void ha_config_vm_free(HaConfigVm *vm)
     g_free(vm->definition);
     g_free(vm->group);
     g_free(vm->home);
+    g_free(vm->placed);
     g_free(vm->unwell);
     g_free(vm->disk_host);
     g_free(vm->probe_on);

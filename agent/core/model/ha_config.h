@@ -166,6 +166,7 @@ typedef struct {
     gboolean live;           /* allow-migrate */
     gboolean exempt;         /* from its group's hard affinity; only in a supposed view (ha_suppose.h) */
     char *home;              /* nullable: meta hactl-home */
+    char *placed;            /* nullable: meta hactl-placed, where an admin has migrated it (ha_failback.h) */
     char *parked;            /* nullable: meta hactl-parked, the node with whose drain it was stopped (ha_park.h) */
     char *unwell;            /* nullable: meta hactl-unwell, when hactl restarted it for its guest (ha_guest_ill.h) */
     char *disk_host;         /* nullable: meta hactl-disk-host (ha_disk_host.h) */
@@ -349,6 +350,7 @@ typedef enum {
     HA_CHANGE_PROBES_FREE,     /* no longer */
     HA_CHANGE_VM_RENAME,       /* by itself: vm, which is stopped; new_name, value = the hash of its definition with that name */
     HA_CHANGE_MONITOR_SET,     /* vm, running: resume its monitor operation, or else pause it (ha_disarm.h) */
+    HA_CHANGE_PLACED_SET,      /* vm, value = hactl-placed; NULL removes it */
     HA_CHANGES
 } HaChangeKind;
 

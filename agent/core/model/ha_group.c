@@ -29,6 +29,10 @@ static const HaField group_fields[] = {
     {HA_AT(HaGroup, prefer_site), HA_FIELD_SITE, HA_FIELD_EXACT, .list = HA_NODES_MAX, .doc = "preferred sites"},
     {HA_AT(HaGroup, prefer_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
         .doc = "how strictly prefer and prefer_site apply"},
+    {HA_AT(HaGroup, failback), HA_FIELD_WORD, .end = HA_FAILBACKS, .word = ha_failback_word,
+        .doc = "whether the VMs migrate back to their preferred hosts"},
+    {HA_AT(HaGroup, failback_delay_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_FAILBACK_DELAY_MIN_S,
+        .max = HA_FAILBACK_DELAY_MAX_S, .doc = "how long a preferred host has to be healthy before a failback"},
     {HA_AT(HaGroup, after), HA_FIELD_NAME, HA_FIELD_EXACT, .list = HA_GROUP_AFTER_MAX,
         .doc = "groups that start first"},
     {HA_AT(HaGroup, ready), HA_FIELD_WORD, .end = HA_READIES, .word = ha_ready_word,
@@ -76,6 +80,7 @@ HaGroup *ha_group_new(const char *name)
     group->tier = HA_TIER_DEFAULT;
     group->restarts = 2;
     group->restart_window_s = 600;
+    group->failback_delay_s = HA_FAILBACK_DELAY_DEFAULT_S;
     group->storage_loss_delay_s = HA_STORAGE_DELAY_DEFAULT_S;
     group->start_s = HA_START_DEFAULT_S;
     group->shutdown_s = HA_SHUTDOWN_DEFAULT_S;
@@ -143,6 +148,16 @@ gboolean ha_group_apart_by_site(const HaGroup *group)
     return group && group->affinity == HA_AFFINITY_APART && group->apart_by == HA_APART_BY_SITE;
 }
 
+gboolean ha_group_has_preference(const HaGroup *group)
+{
+    return group->prefer->len || group->prefer_site->len;
+}
+
+gboolean ha_group_names_failback(const HaGroup *group)
+{
+    return group->failback != HA_FAILBACK_NO || group->failback_delay_s != HA_FAILBACK_DELAY_DEFAULT_S;
+}
+
 gboolean ha_group_names_sites(const HaGroup *group)
 {
     return group->apart_by == HA_APART_BY_SITE || group->prefer_site->len > 0;
@@ -182,6 +197,7 @@ WORDS(HaEvacuation, evacuation, HA_EVACUATIONS, "live", "live-or-restart", "neve
 WORDS(HaAffinity, affinity, HA_AFFINITIES, "none", "together", "apart")
 WORDS(HaApartBy, apart_by, HA_APART_BYS, "host", "site")
 WORDS(HaBalance, balance, HA_BALANCES, "auto", "suggest", "never")
+WORDS(HaFailback, failback, HA_FAILBACKS, "no", "yes")
 WORDS(HaAlertPolicy, alert_policy, HA_ALERTS, "evacuate", "report")
 WORDS(HaOnShutdown, on_shutdown, HA_ON_SHUTDOWNS, "restart", "stay-off")
 WORDS(HaOnStorageLoss, on_storage_loss, HA_ON_STORAGE_LOSSES, "restart", "wait", "fence")

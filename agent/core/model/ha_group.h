@@ -55,6 +55,13 @@ typedef enum {
     HA_BALANCES
 } HaBalance;
 
+/* Do the VMs return to their preferred hosts by themselves (ha_failback.h)? */
+typedef enum { HA_FAILBACK_NO, HA_FAILBACK_YES, HA_FAILBACKS } HaFailback;
+
+#define HA_FAILBACK_DELAY_DEFAULT_S 300u
+#define HA_FAILBACK_DELAY_MIN_S 30u
+#define HA_FAILBACK_DELAY_MAX_S 86400u
+
 /* What hactl does when a host of such a VM reports a hardware warning. */
 typedef enum {
     HA_ALERT_EVACUATE, /* moves off as the evacuation mode permits */
@@ -133,6 +140,8 @@ typedef struct {
     GPtrArray *prefer;              /* char*, ascending: nodes */
     GPtrArray *prefer_site;         /* char*, ascending: sites whose hosts are preferred as well */
     HaRuleStrength prefer_strength; /* hard: whatever the load says, while one of them can take it */
+    HaFailback failback;
+    guint32 failback_delay_s;       /* for how long a preferred host has to be healthy first */
     GPtrArray *after;               /* char*, ascending: groups that have to be ready first */
     HaReady ready;
     guint32 ready_port;    /* TCP only */
@@ -173,6 +182,10 @@ gboolean ha_group_health_equal(const HaGroup *a, const HaGroup *b);
 
 /** ha_group_apart_by_site - are its VMs to run in different sites? @group: nullable. */
 gboolean ha_group_apart_by_site(const HaGroup *group);
+/** ha_group_has_preference - does it name preferred hosts or sites? */
+gboolean ha_group_has_preference(const HaGroup *group);
+/** ha_group_names_failback - does a failback setting differ from its default? */
+gboolean ha_group_names_failback(const HaGroup *group);
 /** ha_group_names_sites - has it a setting that only a hactl with sites understands? */
 gboolean ha_group_names_sites(const HaGroup *group);
 
@@ -188,6 +201,8 @@ const char *ha_apart_by_word(HaApartBy by);
 gboolean ha_apart_by_parse(const char *word, HaApartBy *ret_by);
 const char *ha_balance_word(HaBalance balance);
 gboolean ha_balance_parse(const char *word, HaBalance *ret_balance);
+const char *ha_failback_word(HaFailback failback);
+gboolean ha_failback_parse(const char *word, HaFailback *ret_failback);
 const char *ha_alert_policy_word(HaAlertPolicy alert);
 gboolean ha_alert_policy_parse(const char *word, HaAlertPolicy *ret_alert);
 const char *ha_on_shutdown_word(HaOnShutdown on_shutdown);

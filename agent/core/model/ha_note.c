@@ -44,6 +44,8 @@ static const HaField note_fields[] = {
     {HA_AT(HaNote, moves_on_to), HA_FIELD_NODE, HA_FIELD_RARE,
         .doc = "with moves_on: the host that a location constraint prefers"},
     {HA_AT(HaNote, constraint), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "with moves_on: the ID of that constraint"},
+    {HA_AT(HaNote, failback), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL | HA_FIELD_RARE,
+        .doc = "the migration is a failback to a preferred host; its reason is balance"},
     {NULL},
 };
 const HaRecord ha_note_record = {note_fields, sizeof(HaNote)};
@@ -214,9 +216,9 @@ const char *ha_note_cancel_reason(const HaNote *note)
     return note->text && g_str_has_prefix(note->text, marker) ? note->text + strlen(marker) : note->text;
 }
 
-const char *ha_note_reason_text(HaReason reason, const char *alert)
+const char *ha_note_reason_text(HaReason reason, const char *alert, gboolean failback)
 {
-    return alert ? "hardware" : ha_reason_word(reason);
+    return alert ? "hardware" : failback ? "failback" : ha_reason_word(reason);
 }
 
 const char *ha_note_move_noun(HaMoveMode mode)
@@ -310,7 +312,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_MOVE_BEGUN:
         return g_strdup_printf(
             "%s of %s from %s to %s started (reason: %s): %s", move_noun(note), vm, from, to,
-            ha_note_reason_text(note->reason, note->alert), text);
+            ha_note_reason_text(note->reason, note->alert, note->failback), text);
     case HA_NOTE_MOVE_LANDED:
         return landed_sentence(note, vm, to);
     case HA_NOTE_MOVE_FAILED:

@@ -94,6 +94,7 @@ typedef struct {
     gboolean moves_on;       /* MOVE_LANDED: Pacemaker will move the VM away from `to` */
     char *moves_on_to;       /* nullable; with moves_on: where to, if a location constraint is the cause */
     char *constraint;        /* nullable; with moves_on_to: the ID of that constraint */
+    gboolean failback;       /* a move with the reason BALANCE: it returns the VM to a preferred host */
 } HaNote;
 
 #define HA_NOTE_CHANGES_MAX 1000u /* on the wire, of each list */
@@ -118,9 +119,9 @@ char *ha_note_join(const GPtrArray *parts);
 void ha_note_changed(HaNote *note, const char *subject, char *text);
 /** ha_note_cancel_reason - the text of a MOVE_CANCELLED as it is shown. Returns: borrowed, nullable. */
 const char *ha_note_cancel_reason(const HaNote *note);
-/** ha_note_reason_text - a move's reason for people: "hardware" for an evacuation, whose reason in JSON is "drain".
- * @alert: nullable, as in HaNote. Returns: static. */
-const char *ha_note_reason_text(HaReason reason, const char *alert);
+/** ha_note_reason_text - a move's reason for people: "hardware" for an evacuation, whose reason in JSON is "drain",
+ * and "failback", whose reason is "balance". @alert (nullable), @failback: as in HaNote. Returns: static. */
+const char *ha_note_reason_text(HaReason reason, const char *alert, gboolean failback);
 /** ha_note_move_noun - what a move is called: "migration" or "restart". Returns: static. */
 const char *ha_note_move_noun(HaMoveMode mode);
 /** ha_note_is_unconfirmed - does @note say that a VM is on the target of its live migration, without knowing whether it

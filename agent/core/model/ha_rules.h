@@ -81,6 +81,10 @@ gboolean ha_rules_exclude(const HaRules *rules, const char *group, const char *n
  */
 gboolean ha_rules_forbid(const HaRules *rules, const char *vm, const char *group, const char *node, char **ret_detail);
 
+/** ha_rules_discourage - would @vm on @node be against its group's soft only_on or soft affinity?
+ * Returns: static, "only_on rule", "affinity" or "anti-affinity"; NULL if it would not. */
+const char *ha_rules_discourage(const HaRules *rules, const char *vm, const char *group, const char *node);
+
 /* What soft rules think of a node; less is better. */
 typedef struct {
     guint hard; /* hard prefer, and the hard affinity of an exempt VM: outranks every load */

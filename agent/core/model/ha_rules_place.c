@@ -244,6 +244,17 @@ static guint n_violations(const HaRules *rules, const char *vm, const HaGroup *g
     return !beside && neighbour(rules, vm, group->name, node, FALSE);
 }
 
+const char *ha_rules_discourage(const HaRules *rules, const char *vm, const char *group, const char *node)
+{
+    const HaGroup *policy = group_of(rules, group);
+    if (!ha_rules_wants(policy, node))
+        return "only_on rule";
+    if (!policy || policy->affinity == HA_AFFINITY_NONE || ha_rules_hard_affinity(policy) ||
+        !n_violations(rules, vm, policy, node))
+        return NULL;
+    return policy->affinity == HA_AFFINITY_APART ? "anti-affinity" : "affinity";
+}
+
 HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *group, const char *node)
 {
     HaRulesCost cost = {0};

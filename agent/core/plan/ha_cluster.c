@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_promises.h"
 #include "agent/core/model/ha_load.h"
@@ -188,6 +189,9 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     const char *site = ha_site_of(view->config, here);
     if (builder->cluster->sets)
         g_string_append_printf(key, "\t%s\t%d%d", site ? site : "", confined, ha_rules_prefers(view->config, group, here));
+    /* A failback would undo the move. A drain may still make room that way, since a failback waits for its end. */
+    gboolean stays_preferred = builder->load != HA_CLUSTER_STATIC && !ha_failback_is_away(view->config, vm, here);
+    g_string_append_printf(key, "\t%d", stays_preferred);
     guint known = GPOINTER_TO_UINT(g_hash_table_lookup(builder->sets, key->str));
     if (known)
         return known - 1;
@@ -196,6 +200,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
         const char *name = ha_cluster_node(builder->cluster, node);
         if (ha_rules_wants(group, name) && /* a soft wish for certain nodes is kept too: no plan of ours breaks it */
             (confined ? ha_site_same(view->config, here, name) : keeps_site(view->config, group, here, name)) &&
+            !(stays_preferred && ha_failback_is_away(view->config, vm, name)) &&
             !is_awaited(builder, group, name) && ha_place_allows(view, vm->name, name))
             ha_problem_allow(builder->cluster->problem, set, node);
     }

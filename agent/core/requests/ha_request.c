@@ -5,6 +5,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ground/ha_ground_nvram.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_size.h"
 #include "agent/core/util/ha_vm_name.h"
 
@@ -130,6 +131,7 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
     if (vm->home)
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
     g_ptr_array_add(changes, admin_pin(core, request, move, instead));
+    ha_failback_place(core->view->config, vm, move->from, move->to, changes);
     ha_uncancel(core, effects, vm->name, move->from);
     ha_write_warn(core, g_strdup(plan->why));
     ha_write(core, effects, changes, FALSE, note_list(ha_begun_note(move)), request->id,

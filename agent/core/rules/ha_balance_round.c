@@ -280,7 +280,8 @@ static guint64 moves_left_over(const HaCore *core)
         const HaNote *note = notes->pdata[i];
         if (note->kind == HA_NOTE_BALANCE && !note->vm)
             return note->id >> 32 == core->my_term ? 0 : note->value - MIN(handled, note->value);
-        handled += note->kind == HA_NOTE_BALANCE || (note->kind == HA_NOTE_MOVE_BEGUN && note->reason == HA_REASON_BALANCE);
+        handled += note->kind == HA_NOTE_BALANCE ||
+                   (note->kind == HA_NOTE_MOVE_BEGUN && note->reason == HA_REASON_BALANCE && !note->failback);
     }
     return 0;
 }

@@ -9,6 +9,7 @@
 #include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/problem/ha_finding.h"
+#include "agent/core/rules/ha_failback_due.h"
 #include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/util/ha_block_words.h"
 #include "agent/core/util/ha_vm_name.h"
@@ -50,10 +51,17 @@ static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findin
             vm->kept_on, ha_bar_name(draw.cause), draw.node, obstacle);
 }
 
+/* A failback waits longer than other moves. */
+static gint64 retry_ms(const HaCore *core, const HaConfigVm *vm, const HaAttempts *attempts)
+{
+    gboolean fails_back = attempts->failback && ha_failback_due_is_away(core->view, vm);
+    return fails_back ? ha_failback_due_retry_ms(core, vm) : MAX(attempts->retry_at_ms - core->view->now_ms, 0);
+}
+
 static void add_failed(const HaCore *core, const HaConfigVm *vm, const HaAttempts *attempts, GPtrArray *findings)
 {
     g_autofree char *text = ha_attempts_text(attempts);
-    int left_s = (int)((MAX(attempts->retry_at_ms - core->view->now_ms, 0) + 999) / 1000);
+    int left_s = (int)((retry_ms(core, vm, attempts) + 999) / 1000);
 
     ha_finding_add(findings, "move-failed", HA_FINDING_WARNING, vm->name,
         attempts->reason == HA_REASON_RETURN && vm->home
@@ -68,7 +76,7 @@ static void add_failed(const HaCore *core, const HaConfigVm *vm, const HaAttempt
  * up, so that cleanup is put off for minutes. */
 static gboolean awaits_retry(const HaCore *core, const HaConfigVm *vm, const HaAttempts *attempts)
 {
-    if (attempts->retry_at_ms <= core->view->now_ms)
+    if (!retry_ms(core, vm, attempts))
         return FALSE;
     HaMoveState state = ha_core_move(core, vm->name).state;
     return state == HA_MOVE_REVOKED || (state == HA_MOVE_NONE && attempts->reason == HA_REASON_BALANCE);

@@ -9,6 +9,7 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
@@ -456,7 +457,7 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     GPtrArray *changes = releases ? pass->due->revoke : pass->due->landed;
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
     gboolean repaired_home = vm->pin_reason == HA_REASON_BALANCE && g_strcmp0(vm->home, vm->pin) == 0;
-    if ((vm->pin_reason == HA_REASON_RETURN && vm->home) || repaired_home)
+    if (((vm->pin_reason == HA_REASON_RETURN || ha_failback_moves(vm)) && vm->home) || repaired_home)
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
     if (!vm->kept_on)
         g_ptr_array_add(

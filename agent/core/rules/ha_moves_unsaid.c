@@ -52,6 +52,7 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
     end->from = g_strdup(begun->from);
     end->to = g_strdup(begun->to);
     end->reason = begun->reason;
+    end->failback = begun->failback;
     g_free(end->alert);
     end->alert = g_strdup(begun->alert);
     end->mode = begun->mode;

@@ -4,6 +4,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_discovery.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/plan/ha_bar.h"
@@ -177,7 +178,8 @@ static gboolean is_on_drained_host(const HaView *view, const HaConfigVm *vm)
 static gboolean moves_alone(const HaView *view, const HaConfigVm *vm)
 {
     gboolean repairs = g_strcmp0(vm->pin_by, HA_REPAIR_BY) == 0;
-    const HaGroup *group = repairs || vm->pin_reason == HA_REASON_RETURN ? ha_plan_bound(view, vm->name) : NULL;
+    gboolean returns = vm->pin_reason == HA_REASON_RETURN || ha_failback_moves(vm);
+    const HaGroup *group = repairs || returns ? ha_plan_bound(view, vm->name) : NULL;
     const char *from = group ? ha_move_source(view, vm) : NULL;
 
     if (!from || g_str_equal(from, vm->pin))

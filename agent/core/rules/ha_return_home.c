@@ -43,7 +43,7 @@ static guint away_from(const HaView *view, const char *node)
 }
 
 /* A mute repairs nothing. */
-static gboolean is_ill(const HaView *view, const HaConfigNode *node)
+gboolean ha_return_home_is_ill(const HaView *view, const HaConfigNode *node)
 {
     if (node->grade >= HA_GRADE_DEGRADED || !node->alerts->len)
         return node->grade >= HA_GRADE_DEGRADED;
@@ -81,7 +81,7 @@ static void ha_return_home_watch(HaCore *core, GPtrArray *effects)
         Home *mark = ha_recall_of(core->recall, &HOMES, node->node);
         gboolean in_service =
             node->state == HA_NODE_ONLINE && !node->standby && ha_node_wish(node)->kind == HA_WISH_NONE;
-        gboolean ill = is_ill(core->view, node);
+        gboolean ill = ha_return_home_is_ill(core->view, node);
         guint away = in_service && !ill ? away_from(core->view, node->node) : 0;
         if (away && mark->was_ill && homing == HOMING_ASK && effects)
             ask(core, node->node, away, effects);

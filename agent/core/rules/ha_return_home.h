@@ -28,4 +28,7 @@ char *ha_return_home_others(const HaCore *core, const char *node);
 /** ha_return_home_count_others - how many these are. */
 guint ha_return_home_count_others(const HaCore *core, const char *node);
 
+/** ha_return_home_is_ill - is the hardware of @node degraded or failing, or would it be without a muted alert? */
+gboolean ha_return_home_is_ill(const HaView *view, const HaConfigNode *node);
+
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_discovery.h"
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/storage/ha_disk_host.h"
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_build.h"
@@ -407,6 +408,10 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
         if (!change->value)
             remove_vm_meta(build, change->vm, HA_DISK_HOST_META);
         return !change->value || set_vm_meta(build, change->vm, "disk-host", HA_DISK_HOST_META, change->value, error);
+    case HA_CHANGE_PLACED_SET:
+        if (!change->value)
+            remove_vm_meta(build, change->vm, HA_FAILBACK_PLACED_META);
+        return !change->value || set_vm_meta(build, change->vm, "placed", HA_FAILBACK_PLACED_META, change->value, error);
     case HA_CHANGE_DISARM_SET:
         io_cib_disarm_set(build, change->value);
         return TRUE;

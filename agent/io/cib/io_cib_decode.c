@@ -4,6 +4,7 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/storage/ha_disk_host.h"
@@ -331,6 +332,7 @@ static void decode_vm_meta(const Decoder *decoder, const Entry *entry)
     const char *threshold = vm_meta(decoder, entry, "migration-threshold");
     vm->threshold = threshold ? score(threshold) : HA_FAILURES_MAX;
     vm->home = g_strdup(vm_meta(decoder, entry, "hactl-home"));
+    vm->placed = g_strdup(vm_meta(decoder, entry, HA_FAILBACK_PLACED_META));
     vm->parked = g_strdup(vm_meta(decoder, entry, "hactl-parked"));
     vm->unwell = g_strdup(vm_meta(decoder, entry, "hactl-unwell"));
     vm->disk_host = g_strdup(vm_meta(decoder, entry, HA_DISK_HOST_META));

@@ -100,6 +100,15 @@ static void read_sites(const xmlNode *template, HaGroup *group)
     ha_apart_by_parse(meta(template, "hactl-apart-by"), &group->apart_by);
 }
 
+/* After the preferences: an older hactl may have removed them. */
+static void read_failback(const xmlNode *template, HaGroup *group)
+{
+    guint32 delay_s = number(meta(template, "hactl-failback-delay"), group->failback_delay_s, HA_FAILBACK_DELAY_MAX_S);
+    group->failback_delay_s = MAX(delay_s, HA_FAILBACK_DELAY_MIN_S);
+    if (ha_group_has_preference(group))
+        ha_failback_parse(meta(template, "hactl-failback"), &group->failback);
+}
+
 static void read_after(const xmlNode *template, HaGroup *group)
 {
     g_auto(GStrv) words = meta_words(template, "hactl-after");
@@ -176,6 +185,7 @@ HaGroup *io_cib_group_read(const xmlNode *template)
     read_nodes(template, "hactl-only-on", &group->only_on_strength, group->only_on);
     read_nodes(template, "hactl-prefer", &group->prefer_strength, group->prefer);
     read_sites(template, group);
+    read_failback(template, group);
     read_after(template, group);
     read_ready(template, group);
     read_start(template, group);
@@ -273,6 +283,14 @@ static void put_sites(const Writer *to, const HaGroup *group)
     put_words(to, "hactl-prefer-site", "", group->prefer_site);
 }
 
+static void put_failback(const Writer *to, const HaGroup *group)
+{
+    if (!ha_group_names_failback(group) && !meta(to->existing, "hactl-failback"))
+        return;
+    put(to, "hactl-failback", ha_failback_word(group->failback));
+    put_number(to, "hactl-failback-delay", group->failback_delay_s);
+}
+
 static void put_policy(const Writer *to, const HaGroup *group)
 {
     g_autofree char *affinity =
@@ -300,6 +318,7 @@ static void put_policy(const Writer *to, const HaGroup *group)
     put_number(to, "hactl-shutdown", group->shutdown_s);
     put_health(to, group);
     put_sites(to, group);
+    put_failback(to, group);
 }
 
 static xmlNode *put_operation(

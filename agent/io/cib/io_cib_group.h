@@ -12,6 +12,7 @@
  *   hactl-only-on, hactl-prefer    "soft|hard NODE NODE ..."
  *   hactl-apart-by        "host|site"
  *   hactl-prefer-site     "SITE SITE ...", "-" for none
+ *   hactl-failback        "no|yes", with hactl-failback-delay in seconds
  *   hactl-after           "GROUP GROUP ...", "-" for none
  *   hactl-ready           "started|agent|tcp [port=N] [delay=S]"; also on the start operation, which hands it to the
  *                         agent without being a parameter, so that its change restarts nothing

@@ -105,6 +105,7 @@ static gboolean leave_group(
     changed.prefer = prefer;
     changed.n_only_on = without(only_on, group->n_only_on, node, successor);
     changed.n_prefer = without(prefer, group->n_prefer, node, successor);
+    changed.has_failback &= changed.n_prefer || changed.n_prefer_site;
     if (only_on)
         qsort(only_on, changed.n_only_on, sizeof *only_on, by_name);
     request.kind = HA_REQUEST_GROUP_SET;
@@ -115,6 +116,8 @@ static gboolean leave_group(
         printf("group %s: replaced %s with %s in its rules\n", group->name, node, successor);
     else
         printf("group %s: removed %s from its rules\n", group->name, node);
+    if (group->has_failback && !changed.has_failback)
+        printf("group %s: turned failback off, because no preferred host is left\n", group->name);
     return TRUE;
 }
 

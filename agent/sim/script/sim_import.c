@@ -194,6 +194,7 @@ static void take_managed(Sim *sim, JsonObject *from, guint node, guint64 mem_mib
     vm->host_device = is_bound(from, "host_device", HA_BLOCK_HOST_DEVICE) ? g_strdup("a device of its host") : NULL;
     vm->local_disk = is_bound(from, "local_disk", HA_BLOCK_LOCAL_DISK) ? g_strdup("a disk of its host") : NULL;
     vm->home = home ? sim_find_node(sim, home) : SIM_NOBODY;
+    vm->placed = g_strdup(text(from, "placed"));
     vm->parked = parked ? sim_find_node(sim, parked) : SIM_NOBODY;
     vm->wanted_running = g_strcmp0(text(from, "wanted"), "stopped") != 0;
     if (sim_rules_find(sim, text(from, "group")))

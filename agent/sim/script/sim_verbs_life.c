@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The simulator's commands for ordinary events (sim_life.h), and for balancing. */
 #include "agent/sim/script/sim_verbs_private.h"
+#include "agent/core/entry/ha_explain.h"
+#include "agent/core/util/ha_quiet.h"
+#include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_progress.h"
@@ -73,6 +76,35 @@ static gboolean do_balancer(SimVerbs *verbs, const Args *args)
     return sim->balance_memory || !*word(verbs, 2);
 }
 
+static gboolean do_quiet(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
+{
+    HaQuiet quiet;
+    if (!ha_quiet_parse(word(verbs, 1), &quiet))
+        return FALSE;
+    verbs->sim->quiet = g_intern_string(word(verbs, 1));
+    if (verbs->started)
+        sim_pacemaker_changed(verbs->sim);
+    return TRUE;
+}
+
+static gboolean do_older(SimVerbs *verbs, const Args *args)
+{
+    verbs->sim->nodes[args->nodes[0]].older = args->on;
+    return TRUE;
+}
+
+static gboolean do_explain(SimVerbs *verbs, const Args *args)
+{
+    Sim *sim = verbs->sim;
+    guint leader = verbs->started ? sim_daemon_leader(sim) : SIM_NOBODY;
+    const char *vm = sim->vms[args->vm].name;
+    g_autoptr(GPtrArray) lines = leader == SIM_NOBODY ? NULL : ha_explain(sim_daemon_core(sim, leader), vm, NULL);
+    for (guint i = 0; lines && i < lines->len; i++)
+        if (strstr(lines->pdata[i], word(verbs, 2)))
+            sim_tell(sim, "explain %s: %s", vm, (const char *)lines->pdata[i]);
+    return lines != NULL;
+}
+
 static gboolean do_await(SimVerbs *verbs, const Args *args)
 {
     Sim *sim = verbs->sim;
@@ -122,6 +154,9 @@ const SimVerb sim_verbs_life[] = {
     {"load", "VM N", "make the VM use N percent of a core", do_load},
     {"balance", "[memory]", "like 'hactl balance'; memory: with '--by memory'", do_balance},
     {"balancer", "on|off [memory]", "turn automatic balancing on or off; memory: also even out memory", do_balancer},
+    {"quiet", "HOURS", "set the quiet hours, such as 13:00-14:00; the simulation begins at 13:46", do_quiet},
+    {"older", "NODE on|off", "have a host report as a hactl without failback does", do_older},
+    {"explain", "VM WORD", "show the lines of 'hactl explain VM' that contain WORD", do_explain},
     {"clear", "NODE", "like 'hactl alert clear'", do_clear},
     {"mute", "NODE N", "like 'hactl alert mute --for N'; 0: without an end", do_mute},
     {"await", "VM PHASE", "wait until the VM's migration is queued, copying or arrived", do_await},

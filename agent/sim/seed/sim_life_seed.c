@@ -3,6 +3,7 @@
 
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_failback.h"
 #include "agent/sim/sim_faults.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_leave.h"
@@ -47,6 +48,12 @@ gboolean sim_life_seed_balances(guint64 seed)
     return seed % 7 == 3;
 }
 
+/* Told by the seed's number, so that it changes no draw of the other seeds. */
+static gboolean fails_back(guint64 seed)
+{
+    return !sim_life_seed_balances(seed) && seed / 13 % 7 == 3;
+}
+
 /* As etcd or Galera are laid out. */
 static void add_one_per_host(Sim *sim)
 {
@@ -81,6 +88,8 @@ void sim_life_seed_draw(Sim *sim)
     for (guint i = 0; i < sim->groups->len; i++)
         if (sim_chance(sim, 300))
             ((SimGroup *)sim->groups->pdata[i])->policy->on_shutdown = HA_SHUTDOWN_STAY_OFF;
+    if (fails_back(sim->seed))
+        sim_failback_draw(sim);
 }
 
 /* ---- admins ---- */

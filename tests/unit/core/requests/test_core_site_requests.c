@@ -249,6 +249,19 @@ static void a_start_timeout_needs_every_host_upgraded(void **state)
     ha_view_free(view);
 }
 
+static void failback_needs_a_preference_and_every_host_upgraded(void **state)
+{
+    HaView *view = cluster();
+    fixture_report(view, "node1")->knows_failback = fixture_report(view, "node3")->knows_failback = TRUE;
+    expect(view, "groups: {web: {prefer_site: b, failback: yes}}", FALSE, "node2 runs an older hactl");
+    expect(view, "groups: {web: {prefer_site: b, failback_delay_s: 1m}}", FALSE, "node2 runs an older hactl");
+    fixture_report(view, "node2")->knows_failback = TRUE;
+    expect(view, "groups: {web: {failback: yes}}", FALSE, "failback=yes needs preferred hosts");
+    expect(view, "groups: {web: {prefer_site: b, failback: on, failback_delay_s: 10m}}", FALSE,
+        "failback from no to yes, failback_delay_s from 300 to 600\n1 changes");
+    ha_view_free(view);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -263,6 +276,7 @@ int main(void)
         cmocka_unit_test(a_site_is_not_drained_without_room_elsewhere),
         cmocka_unit_test(a_site_is_undrained_in_one_write),
         cmocka_unit_test(a_start_timeout_needs_every_host_upgraded),
+        cmocka_unit_test(failback_needs_a_preference_and_every_host_upgraded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -71,6 +71,8 @@ static void there_and_back(void **state)
     g_autoptr(HaGroup) full = everything("web"), plain = ha_group_new("db"), again = group_new("web", "node3", "", "");
     g_autoptr(HaGroup) with_sites = everything("web");
     with_sites->apart_by = HA_APART_BY_SITE;
+    with_sites->failback = HA_FAILBACK_YES;
+    with_sites->failback_delay_s = 45;
     g_ptr_array_add(with_sites->prefer_site, g_strdup("1st-floor"));
     g_ptr_array_add(with_sites->prefer_site, g_strdup("west"));
     const HaGroup *table[] = {full, plain, with_sites, again, full};
