@@ -150,6 +150,25 @@ static char *guest_words(const Hactl__View *view, const Hactl__ViewVm *vm)
         vm->guest_why ? ": " : "", vm->guest_why ? vm->guest_why : "");
 }
 
+static char *weight_words(const Hactl__ViewVm *vm)
+{
+    switch ((HaWeightState)vm->cpu_weight_state) {
+    case HA_WEIGHT_DEFAULT:
+        return g_strdup_printf("%u (not set by hactl, because all VMs are in one tier)", vm->cpu_weight);
+    case HA_WEIGHT_TIER:
+        return g_strdup_printf("%u (from its group's tier)", vm->cpu_weight);
+    case HA_WEIGHT_INEFFECTIVE:
+        return g_strdup_printf(
+            "%u (from its group's tier; no effect, because the host has no cgroup CPU controller)", vm->cpu_weight);
+    case HA_WEIGHT_DEFINITION:
+        return g_strdup_printf("%u (from <cputune><shares> in its XML)", vm->cpu_weight);
+    case HA_WEIGHT_UNKNOWN:
+    case HA_WEIGHT_STATES:
+        break;
+    }
+    return NULL;
+}
+
 void cli_show_vm(const CliStyle *style, const Hactl__View *view, const Hactl__ViewVm *vm, GString *out)
 {
     cli_show_field(style, out, "VM", vm->name);
@@ -173,6 +192,7 @@ void cli_show_vm(const CliStyle *style, const Hactl__View *view, const Hactl__Vi
     take_field(style, out, "Memory", vm->mem_mib ? cli_format_mib(vm->mem_mib) : NULL);
     take_field(style, out, "vCPUs", vm->vcpus ? g_strdup_printf("%u", vm->vcpus) : NULL);
     take_field(style, out, "CPU", vm->has_cpu_permille ? cli_format_permille(vm->cpu_permille) : NULL);
+    take_field(style, out, "CPU weight", weight_words(vm));
     cli_show_field(style, out, "UUID", vm->uuid);
     cli_show_field(style, out, "Definition", vm->definition);
     g_autofree char *typed = ha_vm_name_typed(vm->name);

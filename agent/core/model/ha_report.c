@@ -5,6 +5,7 @@
 
 #include "agent/core/model/ha_alert.h"
 #include "agent/core/model/ha_job.h"
+#include "agent/core/model/ha_weight.h"
 #include "agent/core/util/ha_sorted.h"
 
 #define GIB (1ull << 30)
@@ -40,6 +41,11 @@ static const HaField report_vm_fields[] = {
     {HA_AT(HaReportVm, definition), HA_FIELD_HASH},
     {HA_AT(HaReportVm, cpu), HA_FIELD_LABEL, HA_FIELD_EXACT},
     {HA_AT(HaReportVm, snapshots), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReportVm, cpu_weight_state), HA_FIELD_WORD, HA_FIELD_OPTIONAL | HA_FIELD_VIEW, .end = HA_WEIGHT_STATES,
+        .word = ha_weight_state_word,
+        .doc = "where cpu_weight comes from; ineffective: from the tier, but the host has no CPU controller"},
+    {HA_AT(HaReportVm, cpu_weight), HA_FIELD_NUMBER, HA_FIELD_DETAIL | HA_FIELD_VIEW,
+        .doc = "the running VM's share of a busy host's CPU time, relative to the other VMs there"},
     {HA_AT(HaReportVm, guest), HA_FIELD_WORD, HA_FIELD_OPTIONAL | HA_FIELD_VIEW, .end = HA_GUEST_STATES,
         .word = ha_guest_state_word, .doc = "the guest's health, if its group has health probes"},
     {HA_AT(HaReportVm, guest_since_s), HA_FIELD_TIME, HA_FIELD_DETAIL | HA_FIELD_VIEW, .doc = "Unix time"},

@@ -36,6 +36,16 @@ typedef struct {
  * do not report it. */
 typedef enum { HA_ORIGIN_UNKNOWN, HA_ORIGIN_BOOTED, HA_ORIGIN_MIGRATED, HA_ORIGINS } HaVmOrigin;
 
+/* Where a VM's CPU weight comes from (ha_weight.h). */
+typedef enum {
+    HA_WEIGHT_UNKNOWN,     /* it is not set yet, or cannot be set, or hactld is of an earlier version */
+    HA_WEIGHT_DEFAULT,     /* all VMs are in one tier, so hactl sets none */
+    HA_WEIGHT_TIER,        /* hactl has set it */
+    HA_WEIGHT_INEFFECTIVE, /* the same, but the host has no CPU controller */
+    HA_WEIGHT_DEFINITION,  /* the domain has <cputune><shares> */
+    HA_WEIGHT_STATES
+} HaWeightState;
+
 typedef struct {
     char *name;        /* libvirt domain name = Pacemaker resource id */
     char *uuid;        /* canonical lower case */
@@ -55,6 +65,8 @@ typedef struct {
     char *definition; /* nullable: what it was started with, by its mark; NULL: nobody noted it */
     char *cpu; /* nullable: key of the processor that it was given (HaReport.cpus); NULL: any will do, or unknown */
     guint32 snapshots; /* that libvirt keeps of it */
+    HaWeightState cpu_weight_state;
+    guint32 cpu_weight; /* 0 with UNKNOWN */
     gboolean written_known;      /* how much of its memory it writes to: */
     guint64 written_bytes_per_s; /* different pages in a second, as they were last counted */
     HaGuestState guest;   /* how its guest is, where its group has it looked at (ha_guest.h) */

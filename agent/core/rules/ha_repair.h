@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_repair - the leader restores hard affinity and anti-affinity (docs/internals/states.md, rule R42). */
+/* ha_repair - the leader restores hard affinity and anti-affinity, and then returns VMs with failback to their
+ * preferred hosts (docs/internals/states.md, rules R42 and R44). */
 #pragma once
 
 #include "agent/core/ha_core.h"

@@ -548,6 +548,17 @@ IoLibvirtDoubt io_libvirt_doubt(const IoLibvirt *io, const char *vm)
     return domain ? io_libvirt_state_doubt(domain->state, domain->reason, domain->job) : IO_LIBVIRT_DOUBT_NONE;
 }
 
+gboolean io_libvirt_shares(const IoLibvirt *io, const char *vm, int *ret_id, guint32 *ret_shares)
+{
+    const IoLibvirtDomain *domain = io->error ? NULL : find(io->domains, vm);
+
+    if (domain == NULL || !domain->facts.shares_known)
+        return FALSE;
+    *ret_id = domain->facts.id;
+    *ret_shares = domain->facts.shares;
+    return TRUE;
+}
+
 static HaReportVm *to_report(const IoLibvirtDomain *domain, HaVmState state)
 {
     HaReportVm *vm = ha_report_vm_new(domain->name);

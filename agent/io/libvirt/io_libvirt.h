@@ -52,6 +52,12 @@ void io_libvirt_fill(const IoLibvirt *io, HaReport *report);
 /** io_libvirt_doubt - by the last sample. */
 IoLibvirtDoubt io_libvirt_doubt(const IoLibvirt *io, const char *vm);
 
+/**
+ * io_libvirt_shares - the <cputune><shares> of the running domain @vm, by the last sample.
+ * @ret_id: libvirt's id of the domain. @ret_shares: 0 if it has none. Returns: FALSE if that is not known.
+ */
+gboolean io_libvirt_shares(const IoLibvirt *io, const char *vm, int *ret_id, guint32 *ret_shares);
+
 /** io_libvirt_look - sample soon, and ask for @vm's job: somebody says that it migrates. @vm: nullable. Costs nothing
  * when that is known already. */
 void io_libvirt_look(IoLibvirt *io, const char *vm);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/libvirt/io_libvirt_sample.h"
 
+#include "agent/base/io_xml.h"
 #include "agent/io/libvirt/io_cpu.h"
 #include "agent/definition/io_definition_mark.h"
 
@@ -61,13 +62,12 @@ static const char *ask_host_cpu(IoLibvirtSession *session)
 }
 
 /* Neither is this: libvirt keeps the XML up to date by itself. */
-static const char *ask_cpu(IoLibvirtSession *session, virDomainPtr dom)
+static const char *ask_cpu(IoLibvirtSession *session, virDomainPtr dom, const char *migratable)
 {
-    char *xml = virDomainGetXMLDesc(dom, VIR_DOMAIN_XML_MIGRATABLE);
+    char *xml = NULL;
     g_autofree char *text = NULL;
-    IoCpuKind kind = xml ? io_cpu_read(xml, &text) : IO_CPU_ANY;
+    IoCpuKind kind = migratable ? io_cpu_read(migratable, &text) : IO_CPU_ANY;
 
-    free(xml);
     if (kind == IO_CPU_LIVE) {
         xml = virDomainGetXMLDesc(dom, 0);
         kind = xml ? io_cpu_read(xml, &text) : IO_CPU_ANY;
@@ -81,6 +81,14 @@ static const char *ask_cpu(IoLibvirtSession *session, virDomainPtr dom)
     return kind == IO_CPU_HOST ? ask_host_cpu(session) : g_intern_string(text);
 }
 
+static guint32 read_shares(const char *xml)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+    g_autofree char *shares = io_xml_copy_content(io_xml_path(io_xml_root(doc), "cputune", "shares", NULL));
+
+    return shares ? (guint32)g_ascii_strtoull(shares, NULL, 10) : 0;
+}
+
 /* virDomainGetInfo takes no job and asks no monitor. */
 static gboolean ask_facts(IoLibvirtSession *session, virDomainPtr dom, IoLibvirtDomain *domain)
 {
@@ -92,7 +100,11 @@ static gboolean ask_facts(IoLibvirtSession *session, virDomainPtr dom, IoLibvirt
     *facts =
         (IoLibvirtFacts){.id = domain->facts.id, .mem_bytes = (guint64)info.maxMem * 1024, .vcpus = info.nrVirtCpu};
     ask_definition(dom, facts);
-    facts->cpu = ask_cpu(session, dom);
+    char *xml = virDomainGetXMLDesc(dom, VIR_DOMAIN_XML_MIGRATABLE);
+    facts->cpu = ask_cpu(session, dom, xml);
+    facts->shares_known = xml != NULL;
+    facts->shares = read_shares(xml);
+    free(xml);
     facts->snapshots = (guint32)MAX(virDomainSnapshotNum(dom, 0), 0); /* libvirt's own list, too */
     domain->facts = *facts;
     g_hash_table_replace(session->facts, g_strdup(domain->uuid), facts);

@@ -64,6 +64,8 @@ typedef struct {
     char definition[HA_HASH_LEN + 1]; /* what it was started with (io_definition_mark.h); "" unknown */
     const char *cpu; /* the processor that it was given (io_cpu.h), interned: there are few; nullable */
     guint32 snapshots;
+    gboolean shares_known;
+    guint32 shares; /* <cputune><shares> of the live XML; 0: none */
 } IoLibvirtFacts;
 
 /* How much of its memory a guest writes to: different pages, as they were last counted. */

@@ -60,6 +60,7 @@ ha_unit_test(model/core_size ha_core ha_manifest)
 ha_unit_test(model/core_together ha_core)
 ha_unit_test(model/core_update ha_core)
 ha_unit_test(model/core_view ha_core)
+ha_unit_test(model/core_weight ha_core)
 
 ha_unit_test(plan/core_balance ha_core)
 ha_unit_test(plan/core_beam ha_core PkgConfig::GIO m)

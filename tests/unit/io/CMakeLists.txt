@@ -36,6 +36,7 @@ set_tests_properties(unit.io_corosync PROPERTIES LABELS "unit;corosync" SKIP_RET
 ha_unit_test(corosync/io_messenger ha_io)
 
 ha_unit_test(host/io_before_move ha_io)
+ha_unit_test(host/io_scope ha_io)
 ha_unit_test(host/io_caller ha_io)
 ha_unit_test(host/io_copied ha_io)
 ha_unit_test(host/io_disk_gone ha_io)

@@ -8,7 +8,7 @@
 #   machines.sh watchdog sbd_disk sbd_hosts   watchdog fencing; these have an order, and remove the BMCs' fence devices
 #   machines.sh readme                        the README's installation, on machines of its own
 #
-# parts: up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job
+# parts: up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/../common/lib.sh"
 
@@ -358,9 +358,10 @@ source "$CASES/common/machines_postcopy_lib.sh"
 source "$CASES/common/machines_readme_lib.sh"
 source "$CASES/common/machines_snapshot_lib.sh"
 source "$CASES/common/machines_watchdog_lib.sh"
+source "$CASES/common/machines_weight_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -171,6 +171,8 @@ static void nodes_and_vms(void **state)
     assert_golden("node-show.txt", out->str);
     cli_show_vms(&plain, &f->view, g_string_truncate(out, 0));
     assert_golden("vm-list.txt", out->str);
+    f->view.vms[4]->cpu_weight_state = HA_WEIGHT_TIER;
+    f->view.vms[4]->cpu_weight = 400;
     cli_show_vm(&plain, &f->view, f->view.vms[4], g_string_truncate(out, 0));
     assert_golden("vm-show.txt", out->str);
     cli_show_vm(&plain, &f->view, f->view.vms[6], g_string_truncate(out, 0));
