@@ -473,13 +473,16 @@ static void clean_up(Sim *sim, const HaEffect *effect)
         : effect->kind == HA_EFFECT_PROBE ? "probe"
                                           : "refresh",
         effect->vm, effect->node ? effect->node : "");
-    /* A refresh deletes finished records by their call IDs (io_cib_forget.c), and so none of a later migration. */
+    /* A refresh deletes finished records by their call IDs (io_cib_forget.c), and so none of a later migration. It
+     * leaves failures for the cleanup. */
     if (effect->kind == HA_EFFECT_REFRESH && sim_pacemaker_in_flight(&sim->vms[vm]))
         return;
     for (guint i = 0; i < sim->n_nodes; i++) {
         const SimPlace *place = &sim->vms[vm].places[i];
         gboolean asked = effect->kind == HA_EFFECT_CLEANUP ? place->failed_migrate_to || place->refusal
                                                            : !effect->node || i == sim_find_node(sim, effect->node);
+        if (effect->kind == HA_EFFECT_REFRESH && place->failed_migrate_to)
+            continue;
         if (asked && sim->nodes[i].state == HA_NODE_ONLINE && sim->nodes[i].powered)
             probe(sim, vm, i);
     }
