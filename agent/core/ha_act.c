@@ -183,7 +183,7 @@ void ha_tool_run(HaCore *core, GPtrArray *effects, HaEffectKind kind, const char
     effect->node = g_strdup(node);
     ha_tool_end(core); /* an earlier one that nobody waits for */
     core->tool_effect = effect->id;
-    core->tool_fences = kind == HA_EFFECT_FENCE;
+    core->tool_kind = kind;
     core->tool_vm = g_strdup(effect->vm);
 }
 

@@ -62,7 +62,7 @@ struct HaCore {
     GPtrArray *write_notes;           /* HaNote*: spoken when it succeeds */
     guint64 term_effect, tool_effect; /* under way; 0 none */
     char *tool_vm;                    /* whose history the tool wipes: no move of it begins meanwhile */
-    gboolean tool_fences;
+    HaEffectKind tool_kind;
     gint64 tool_until_ms; /* a host has left meanwhile, so nobody waits for it after this time; 0 */
     gint64 term_tried_ms;
     gint64 introduced_ms; /* when the group was told of the term */

@@ -128,10 +128,10 @@ static void write_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
         g_ptr_array_unref(notes);
 }
 
-/* A failure that shows after a clean-up that succeeded is a new one. */
+/* A failure that shows after a clean-up that succeeded is a new one. A refresh leaves failures as they are. */
 static void tool_done(HaCore *core, const HaEvent *event)
 {
-    if (event->outcome == HA_DONE_OK && core->tool_vm)
+    if (event->outcome == HA_DONE_OK && core->tool_vm && core->tool_kind != HA_EFFECT_REFRESH)
         ha_moves_cleaned(core, core->tool_vm);
     ha_tool_end(core);
 }
@@ -288,7 +288,7 @@ static void take_members(HaCore *core, HaEvent *event)
         core->behind = TRUE; /* the others' leader leads until they have heard this host: each request has one leader */
     if (!same_members(core->view->members, event->members))
         core->members_since_ms = event->now_ms;
-    if (core->tool_effect && !core->tool_fences && anybody_new(event->members, core->view->members))
+    if (core->tool_effect && core->tool_kind != HA_EFFECT_FENCE && anybody_new(event->members, core->view->members))
         core->tool_until_ms = event->now_ms + HA_STABLE_MS;
     ha_host_lost_left(core, event->left_id);
     ha_host_lost_members(core, event->members);
