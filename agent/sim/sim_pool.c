@@ -215,9 +215,10 @@ void sim_pool_pins(Sim *sim, const GPtrArray *changes)
         guint from = sim_schedule_active_on(sim, vm);
         if (from == SIM_NOBODY || !vm->pool || sim_law_is_adopted(change->value))
             continue;
+        guint to = sim_find_node(sim, change->node);
         if (is_for_storage(change))
-            check_pin(sim, vm, from, sim_find_node(sim, change->node));
-        else if (change->mode == HA_MOVE_LIVE)
+            check_pin(sim, vm, from, to);
+        else if (change->mode == HA_MOVE_LIVE && to != from) /* a pin on the VM's own host moves nothing */
             check_live(sim, index, from);
     }
 }
