@@ -89,14 +89,14 @@ static void swap_pin(HaConfigVm *vm)
     vm->kept_mark = mark;
 }
 
-/* While Pacemaker stops or starts the VM, the pin has its effect, and so the rules have to see it. A retry hold also
- * lasts through the cleanup of the failure. */
+/* While Pacemaker stops or starts the VM, the pin has its effect, and so the rules have to see it. A migration that
+ * fails under a kept pin is a later one of Pacemaker's. A retry hold also lasts through the cleanup of the failure. */
 static gboolean is_at_rest(const HaView *view, const HaConfigVm *vm)
 {
     HaMoveState state = ha_move_state(view, vm);
 
-    if (state == HA_MOVE_BLOCKED || state == HA_MOVE_PINNED)
-        return ha_move_kept_is_retry_hold(vm) && g_strcmp0(ha_view_where(view, vm->name).node, vm->pin) == 0;
+    if (state == HA_MOVE_BLOCKED || (state == HA_MOVE_PINNED && ha_move_kept_is_retry_hold(vm)))
+        return g_strcmp0(ha_view_where(view, vm->name).node, vm->pin) == 0;
     return state == HA_MOVE_LANDED;
 }
 
