@@ -25,6 +25,8 @@ typedef struct {
     gboolean forced;                 /* it is to be powered off, and the target of its move has not been told */
     gint64 off_silent_ms;            /* since when its host has not answered meanwhile; 0 it does */
     gboolean off_extended;           /* the end was put off for saturated storage */
+    gboolean marked;                 /* its host may have a marker file for it */
+    gboolean missed;                 /* the stop has ended while that host was not responding */
 } Guest;
 static const HaRecallKind GUESTS = {HA_RECALL_VMS, sizeof(Guest), NULL};
 
@@ -338,7 +340,7 @@ static gboolean is_deferred(const HaView *view, const HaConfigVm *vm)
 }
 
 /* A guest's time begins when its migration has ended. Every core keeps count, so that the next leader knows it too. */
-static void defer_ends(HaCore *core, GPtrArray *effects G_GNUC_UNUSED)
+static void defer_ends(HaCore *core)
 {
     const HaView *view = core->view;
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
@@ -349,6 +351,33 @@ static void defer_ends(HaCore *core, GPtrArray *effects G_GNUC_UNUSED)
         gint64 before_ms = end_ms(core, vm);
         mark->off_end_ms = MAX(before_ms, view->now_ms + (vm->off.until_s - vm->off.since_s) * 1000);
     }
+}
+
+/* A host whose hactld was down has not heard that a stop was canceled. Its marker file would keep Pacemaker from
+ * noticing that the guest is off. Every core keeps track, so that the next leader knows it too. */
+static void repeat_cancellation(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
+{
+    Guest *mark = ha_recall_of(core->recall, &GUESTS, vm->name);
+    if (vm->off.since_s || !mark->marked) {
+        mark->marked = vm->off.since_s != 0;
+        mark->missed = FALSE;
+        return;
+    }
+    const char *node = where_asked(core->view, vm);
+    if (node && !is_heard(core->view, node)) {
+        mark->missed = TRUE;
+        return;
+    }
+    mark->marked = FALSE;
+    if (mark->missed && effects && vm->wanted_running && !vm->pin)
+        ha_guest_off_tell(core, effects, vm, -1);
+}
+
+static void observe(HaCore *core, GPtrArray *effects)
+{
+    defer_ends(core);
+    for (guint i = 0; core->view->config && i < core->view->config->vms->len; i++)
+        repeat_cancellation(core, effects, core->view->config->vms->pdata[i]);
 }
 
 static void look_at(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
@@ -396,4 +425,4 @@ static void ha_guest_off_reconcile(HaCore *core, GPtrArray *effects)
         ha_write(core, effects, g_steal_pointer(&changes), FALSE, g_steal_pointer(&notes), 0, NULL);
 }
 
-const HaRule ha_rule_guest_off = {.observe = defer_ends, .act = ha_guest_off_reconcile};
+const HaRule ha_rule_guest_off = {.observe = observe, .act = ha_guest_off_reconcile};
