@@ -20,6 +20,7 @@ typedef struct {
     gint64 watched_ms;      /* this core's last look at the move; 0 never */
     gboolean doubtful;      /* this core has missed a part of the move, or the source failed during it */
     gboolean had_source;    /* Pacemaker's history had the VM on the source */
+    gboolean had_mover;     /* the source has reported a mover for the mark */
     gboolean switched;      /* the source or Pacemaker has confirmed the switchover */
     gboolean source_failed; /* ha_move_boots */
     HaVmOrigin origin;      /* the first that the target has reported */
@@ -125,6 +126,7 @@ static void watch_arrival(const HaView *view, const HaConfigVm *vm, const HaConf
         move->watched_ms ? view->now_ms - move->watched_ms >= HA_LEADER_AWAKE_MS : has_arrived(view, vm, source);
 
     move->watched_ms = view->now_ms;
+    move->had_mover |= ha_mover_phase(view, vm, NULL) != HA_MARK_UNKNOWN;
     move->switched |=
         ha_mover_phase(view, vm, NULL) == HA_MARK_LEFT || (target && target->pending == HA_OP_MIGRATE_FROM);
     if (move->origin == HA_ORIGIN_UNKNOWN)
@@ -215,7 +217,7 @@ static void correct_arrival(const Move *move, HaNote *note)
         return;
     else if (move->origin == HA_ORIGIN_BOOTED)
         replace(note, HA_NOTE_MOVE_LOST, g_strdup("the VM was restarted on the target"));
-    else if (move->doubtful)
+    else if (move->doubtful || (move->mark_id && !move->had_mover))
         doubt(note);
 }
 
