@@ -49,6 +49,10 @@ static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findin
         ha_finding_add(findings, "move-held", HA_FINDING_WARNING, vm->name, ha_remedy_received(remedy),
             "hactl holds the VM on %s, because %s would make Pacemaker move it to %s, where it cannot go now: %s",
             vm->kept_on, ha_bar_name(draw.cause), draw.node, obstacle);
+    else if (ha_move_kept_is_retry_hold(vm))
+        ha_finding_add(findings, "move-held", HA_FINDING_WARNING, vm->name, ha_remedy_received(remedy),
+            "hactl holds the VM on %s after a failed migration, because %s would make Pacemaker move it to %s at once",
+            vm->kept_on, ha_bar_name(draw.cause), draw.node);
 }
 
 /* A failback waits longer than other moves. */
