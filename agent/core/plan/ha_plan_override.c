@@ -108,6 +108,20 @@ static gboolean avoids_failure(const Failures *failures, const HaPlan *relaxed, 
     return FALSE;
 }
 
+/* Does @relaxed give an exempt VM the room that @strict keeps for a VM whose migrations fail? */
+static gboolean passes_failure(const Failures *failures, const HaPlan *relaxed, const HaPlan *strict)
+{
+    gboolean passed = FALSE, gained = FALSE;
+
+    for (guint i = 0; i < strict->moves->len; i++) {
+        const HaPlanMove *move = strict->moves->pdata[i], *then = find_move(relaxed, move->vm);
+        passed |= then && fails_again(failures, move) && lacks_target(then);
+        gained |= then && lacks_target(move) && then->exempt && then->block == HA_BLOCK_NONE &&
+                  ha_plan_setback(failures->limits, move->vm).failures == 0;
+    }
+    return passed && gained;
+}
+
 static gboolean moves_exempt(const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
@@ -124,7 +138,8 @@ static gboolean is_preferred(const Failures *failures, const HaPlan *relaxed, co
     if (relaxed->n_blocked != strict->n_blocked)
         return relaxed->n_blocked < strict->n_blocked;
     return n_restarts(relaxed) < n_restarts(strict) || !moves_exempt(relaxed) ||
-           (n_restarts(relaxed) == n_restarts(strict) && avoids_failure(failures, relaxed, strict));
+           (n_restarts(relaxed) == n_restarts(strict) &&
+               (avoids_failure(failures, relaxed, strict) || passes_failure(failures, relaxed, strict)));
 }
 
 /* ---- what the plan says ---- */
