@@ -110,6 +110,15 @@ static gboolean is_left_to_repair(const HaCore *core, const HaPlanMove *move)
     return repair && !g_str_equal(((const HaPlanMove *)repair->moves->pdata[0])->to, move->to);
 }
 
+/* Pacemaker repeats a migration of its own after each cleanup, which is put off for minutes. A return that waited for
+ * this VM would never end, and so the others would get no late retry. */
+static gboolean is_left_to_pacemaker(const HaCore *core, const HaConfigNode *node, const HaConfigVm *vm)
+{
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
+    return ha_node_wish(node)->kind == HA_WISH_RETURN && attempts && attempts->reason == HA_REASON_ADMIN &&
+           attempts->attempts >= core->settings.attempts && ha_move_state(core->view, vm) == HA_MOVE_REVOKED;
+}
+
 static gboolean is_ready(const HaCore *core, const HaConfigNode *node, HaDrainWork *wish, HaPlanMove *move)
 {
     const HaConfigVm *vm = ha_config_find_vm(core->view->config, move->vm);
@@ -124,6 +133,11 @@ static gboolean is_ready(const HaCore *core, const HaConfigNode *node, HaDrainWo
     const HaConfigPlace *source = ha_sorted_find(vm->places, move->from);
     if (!vm->wanted_running || (source && source->pending == HA_OP_STOP)) {
         wish->under_way = TRUE; /* Pacemaker is stopping it */
+        return FALSE;
+    }
+    if (is_left_to_pacemaker(core, node, vm)) {
+        g_autofree char *why = ha_attempts_text(ha_memory_attempts(core->memory, vm->name));
+        add_stay(wish, vm->name, why);
         return FALSE;
     }
     gboolean tool = g_strcmp0(core->tool_vm, move->vm) == 0;
