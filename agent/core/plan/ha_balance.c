@@ -85,7 +85,7 @@ static HaBalanceVerdict judge(const HaProblem *problem, const HaBalanceLevel *le
 static gboolean must_wait(
     HaBalanceDecision *decision, const HaBalanceLevel *level, const HaQuiet *quiet, gint64 *since_s, gint64 now_s)
 {
-    if (!*since_s)
+    if (!*since_s || *since_s > now_s) /* the clock may have been set back */
         *since_s = now_s;
     decision->wait_s = MAX(*since_s + level->lasting_s - now_s, 0);
     if (decision->wait_s || (quiet && ha_quiet_now(quiet, now_s))) {

@@ -134,7 +134,7 @@ static GHashTable *resting(const HaCore *core, guint level)
     for (guint i = 0; i < notes->len; i++) {
         const HaNote *note = notes->pdata[i];
         if (note->kind == HA_NOTE_MOVE_LANDED && note->vm &&
-            core->view->now_s - note->time_s < ha_balance_level(level)->cooldown_s)
+            ABS(core->view->now_s - note->time_s) < ha_balance_level(level)->cooldown_s)
             g_hash_table_add(names, note->vm);
     }
     for (guint i = 0; i < core->view->config->vms->len; i++) {
