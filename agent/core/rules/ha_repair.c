@@ -32,7 +32,7 @@ static gboolean is_settled(const HaView *view, const HaGroup *group, const HaCon
         HaWhere where = ha_view_where(view, vm->name);
         gboolean unknown = vm->wanted_running && !where.node && where.state != HA_VM_ABSENT;
         if (unknown || vm->off.to || where.incoming || ha_move_state(view, vm) != HA_MOVE_NONE ||
-            ha_stray_missing(view, vm))
+            (vm->wanted_running && ha_stray_missing(view, vm)))
             return FALSE;
     }
     return TRUE;
