@@ -434,11 +434,20 @@ static HaNote *landed_note(HaCore *core, const HaConfigVm *vm, Move *mark, HaKep
     return note;
 }
 
+/* An earlier leader may have asked for the migration's end too late, and not have lived to take that back. */
+static void inherit_cancel(const HaCore *core, const HaConfigVm *vm, Move *mark)
+{
+    const HaNote *begun = ha_memory_begun(core->memory, vm->name);
+    if (!mark->cancel_node && !mark->landed_since_ms && begun && begun->id >> 32 != core->my_term)
+        mark->cancel_node = g_strdup(begun->from);
+}
+
 /* Also for a pin that is kept, whose move has been reported already. */
 static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
     HaKeptStep step = ha_move_kept_step(core, vm);
+    inherit_cancel(core, vm, mark);
     if (step == HA_KEPT_REPORT)
         ha_move_kept_report(core, landed_note(core, vm, mark, step), pass->effects);
     if (step == HA_KEPT_REPORT || step == HA_KEPT_WAIT)
