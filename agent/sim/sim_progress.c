@@ -134,13 +134,22 @@ static gboolean is_named(const Sim *sim, const SimVm *vm, const SimWork *work, c
     return waits && explained;
 }
 
+/* A VM that cannot migrate, and whose group allows a restart, takes its turn after the restarts that are under way. */
+static gboolean awaits_restart(const Sim *sim, const SimVm *vm)
+{
+    for (guint i = 0; vm->group->policy->evacuation == HA_EVACUATE_LIVE_RESTART && i < sim->n_vms; i++)
+        if (sim->vms[i].pin != SIM_NOBODY && sim->vms[i].pin_mode == HA_MOVE_RESTART)
+            return vm->host_device || vm->local_disk;
+    return FALSE;
+}
+
 /* Balancing is free to choose other VMs, and a shutdown has its own deadline. A preference that cannot be met is no
  * problem. */
 static void check_named(Sim *sim, guint vm, Watch *watch, gboolean waits)
 {
     const SimWork *work = &watch->work;
     waits = waits && work->kind != SIM_WORK_NONE && work->kind != SIM_WORK_BALANCE && work->kind != SIM_WORK_SHUTDOWN &&
-            work->kind != SIM_WORK_FAILBACK;
+            work->kind != SIM_WORK_FAILBACK && !awaits_restart(sim, &sim->vms[vm]);
     const char *words = waits ? sole_obstacle(sim, vm, work) : NULL;
     if (held_ms(sim, &watch->unnamed_ms, waits && !is_named(sim, &sim->vms[vm], work, words)) > NAMED_MS)
         sim_fail(sim, SIM_UNNAMED, "the %s of %s on %s waits, and no problem has named %s%s for %d s",
