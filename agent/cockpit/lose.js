@@ -29,7 +29,7 @@ function without(loss) {
 }
 
 function compromised({ compromised: vms = [] }) {
-    return vms.length > 0 && el("section", { class: "card" }, el("h2", {}, _("VMs that restart against a rule or on a host that is out of service")),
+    return vms.length > 0 && el("section", { class: "card" }, el("h2", {}, _("VMs whose restart is uncertain, against a rule or on a host that is out of service")),
         el("table", {}, el("tbody", {}, vms.map(vm => el("tr", { "data-key": vm.vm }, el("td", {}, vmLink(vm.vm)), el("td", {}, memory(vm.mem_mib)), el("td", { class: "soft" }, vm.reason))))));
 }
 

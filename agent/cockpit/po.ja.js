@@ -72,7 +72,7 @@ cockpit.locale({
     "The log is empty.": [null, "ログは空です。"],
     "There are no jobs.": [null, "ジョブはありません。"],
     "User": [null, "ユーザー"],
-    "VMs that restart against a rule or on a host that is out of service": [null, "規則に反して、または運用から外れたホストで再起動する VM"],
+    "VMs whose restart is uncertain, against a rule or on a host that is out of service": [null, "再起動が不確実な VM、および規則に反して、または運用から外れたホストで再起動する VM"],
     "a changed definition takes effect at the next start: see 'hactl vm diff $0'": [null, "変更した定義は次の起動時に有効になります ('hactl vm diff $0' を参照)"],
     "A failed host is powered off or reset before its VMs start on other hosts.": [null, "障害の起きたホストの電源を切るかリセットしてから、その VM をほかのホストで起動します。"],
     "A restart also fences the host if the VM hangs on its storage.": [null, "VM がストレージ待ちでハングしている場合は、再起動でもホストをフェンスします。"],

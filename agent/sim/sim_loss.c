@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_loss.h"
 
+#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
@@ -51,7 +52,8 @@ static void compare(Sim *sim, const char *node, const HaCapacityLoss *loss, cons
     gboolean some_down = FALSE;
     for (guint i = 0; i < loss->placed->len; i++) {
         const HaCapacityPlace *place = loss->placed->pdata[i];
-        if (!runs(sim, place->vm))
+        const HaCapacityVm *doubt = ha_sorted_find(loss->compromised, place->vm);
+        if (!runs(sim, place->vm) && !(doubt && doubt->compromise == HA_COMPROMISE_ORDER))
             missing = place->vm;
     }
     for (guint i = 0; i < loss->down->len; i++) {
@@ -78,6 +80,15 @@ static gint64 lock_wait_ms(const Sim *sim)
     return until_ms > sim->now_ms ? until_ms - sim->now_ms + RETRIED_MS : 0;
 }
 
+static void trace_places(Sim *sim, const char *node, const HaCapacityLoss *loss)
+{
+    for (guint i = 0; i < loss->placed->len; i++) {
+        const HaCapacityPlace *place = loss->placed->pdata[i];
+        sim_trace(sim, "capacity without %s: %s (%" G_GUINT64_FORMAT " MiB) on %s", node, place->vm, place->mem_mib,
+            place->node);
+    }
+}
+
 void sim_loss_play(Sim *sim, guint node)
 {
     if (!sim_loss_is_possible(sim, node))
@@ -88,6 +99,7 @@ void sim_loss_play(Sim *sim, guint node)
     SimClass class;
     guint bans[SIM_VMS_MAX] = {0};
 
+    trace_places(sim, name, capacity->losses->pdata[0]);
     read_bans(sim, bans);
     sim->nodes[node].stays_off = TRUE;
     sim_power_off(sim, node);

@@ -20,7 +20,7 @@ HaFailovers *cli_failover_fold(Hactl__Note *const *notes, gsize n)
 
 char *cli_failover_id(const HaFailover *failover)
 {
-    return g_strdup_printf("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT, failover->id >> 32, failover->id & G_MAXUINT32);
+    return g_strdup_printf("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT, ha_note_term(failover->id), failover->id & G_MAXUINT32);
 }
 
 const HaFailover *cli_failover_find(const HaFailovers *failovers, const char *name)

@@ -6,7 +6,8 @@
  * way counts where it goes), every hard limit of ha_place and the groups' hard only_on. The lost hosts' VMs are
  * packed the big ones first, once onto the emptiest host and, if that leaves one over, once as tightly as they go; the
  * better packing counts. That is a heuristic: a VM said to find no place might fit if others were moved. `could_fit`
- * says whether the hosts left have the memory in all; no VM said to find a place lacks one.
+ * says whether the hosts left have the memory in all; no VM said to find a place lacks one. Pacemaker packs
+ * differently, so the VMs that some order of starts would leave without memory are named too (ha_crowding.h).
  *
  * Like Pacemaker, it restarts a VM against its group's hard affinity, or on a host that is failing or still being
  * drained, rather than not at all. Such a compromise is named, and makes no loss a bad one.
@@ -29,6 +30,7 @@ typedef enum {
     HA_COMPROMISE_PARTS,   /* from the VMs that it should be together with */
     HA_COMPROMISE_FAILING, /* it restarts on failing hardware */
     HA_COMPROMISE_DRAINED, /* or on a host that is being drained, and is not in standby yet */
+    HA_COMPROMISE_ORDER,   /* it fits, unless other VMs start first and take the memory */
     HA_COMPROMISES
 } HaCompromise;
 

@@ -3,10 +3,12 @@
 
 #include <string.h>
 
+#include "agent/core/plan/ha_crowding.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/core/util/ha_sorted.h"
 
 #define REASONS_SHOWN 3u
+#define EFFORT 100000u
 
 /* What a VM gives up to be restarted, in the order in which the packing tries it. */
 typedef enum { KEEP_ALL = 0, VIOLATE_AFFINITY = 1 << 0, USE_LAST_RESORT = 1 << 1, GIVE_ALL = (1 << 2) - 1 } Concession;
@@ -52,6 +54,8 @@ static void add_guest(Model *model, const HaConfigVm *vm)
         model->nodes[here].used_mib -= MIN(guest.mem_mib, model->nodes[here].used_mib);
     if (vm->wanted_running && vm->managed && guest.at != NOWHERE)
         g_array_append_val(model->guests, guest);
+    else if (vm->wanted_running && vm->managed && guest.mem_mib)
+        g_array_append_val(model->waiting_mib, guest.mem_mib);
 }
 
 Model ha_capacity_model_new(const HaView *view, HaRules *rules)
@@ -62,6 +66,8 @@ Model ha_capacity_model_new(const HaView *view, HaRules *rules)
     model.lost = g_new0(gboolean, model.n_nodes);
     model.free_mib = g_new0(guint64, model.n_nodes);
     model.guests = g_array_new(FALSE, FALSE, sizeof(Guest));
+    model.waiting_mib = g_array_new(FALSE, FALSE, sizeof(guint64));
+    model.effort = EFFORT;
     for (guint i = 0; i < model.n_nodes; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         model.nodes[i].name = node->node;
@@ -84,6 +90,7 @@ void ha_capacity_model_clear(Model *model)
     g_free(model->free_mib);
     g_free(model->verdicts);
     g_array_unref(model->guests);
+    g_array_unref(model->waiting_mib);
     ha_rules_free(model->rules);
     ha_seats_free(model->seats);
 }
@@ -209,6 +216,14 @@ static void put(Model *model, Guest *guest, guint node)
     tell(model, guest, model->nodes[node].name);
 }
 
+static gboolean takes_followers(Model *model, const Guest *guest, guint node)
+{
+    for (guint i = 0; guest->bound && i < model->guests->len; i++)
+        if (goes_along(model, guest, guest_at(model, i)) && !allowed_fixed(model, i, node))
+            return FALSE;
+    return TRUE;
+}
+
 /* A group that moves as one takes a host with room for all of it; where there is none, as many as fit. */
 static gboolean place(Model *model, guint index, gboolean tightly)
 {
@@ -220,7 +235,7 @@ static gboolean place(Model *model, guint index, gboolean tightly)
         if (i != index && goes_along(model, guest, guest_at(model, i)))
             together_mib += guest_at(model, i)->mem_mib;
     guint node = pick(model, index, together_mib, tightly, KEEP_ALL);
-    gboolean all = node != NOWHERE;
+    gboolean all = node != NOWHERE && takes_followers(model, guest, node);
     for (Concession concession = KEEP_ALL; node == NOWHERE && concession <= GIVE_ALL; concession++)
         node = pick(model, index, guest->mem_mib, tightly, concession);
     if (node == NOWHERE)
@@ -389,6 +404,59 @@ static void add_placed(const Model *model, HaCapacityLoss *loss)
     ha_sorted_sort(loss->compromised);
 }
 
+/* The memory of the VMs that start after the loss, except the one at @but. Returns: (transfer full) guint64. */
+static GArray *rivals_of(const Model *model, guint but)
+{
+    GArray *rivals = g_array_copy(model->waiting_mib);
+    for (guint i = 0; i < model->guests->len; i++) {
+        const Guest *guest = guest_at(model, i);
+        if (i != but && model->lost[guest->at] && !guest->tied)
+            g_array_append_val(rivals, guest->mem_mib);
+    }
+    return rivals;
+}
+
+/* @starting_mib: of all VMs that start, this one included. */
+static gboolean may_be_crowded_out(Model *model, guint index, guint64 starting_mib)
+{
+    guint64 mem_mib = guest_at(model, index)->mem_mib, to_fill_mib = 0, free_mib[HA_NODES_MAX];
+    guint n = 0;
+    for (guint i = 0; i < model->n_nodes && n < HA_NODES_MAX; i++) {
+        if (!stays(model, i) || model->free_mib[i] < mem_mib || !allowed(model, index, i, GIVE_ALL))
+            continue;
+        free_mib[n++] = model->free_mib[i];
+        to_fill_mib += model->free_mib[i] - mem_mib + 1;
+        if (to_fill_mib > starting_mib - mem_mib)
+            return FALSE;
+    }
+    g_autoptr(GArray) rivals = rivals_of(model, index);
+    return ha_crowding_is_possible(mem_mib, free_mib, n, rivals, &model->effort);
+}
+
+/* The packing is one way in which the VMs fit. Pacemaker does not count memory, and may choose another. */
+static void add_uncertain(Model *model, HaCapacityLoss *loss)
+{
+    guint64 starting_mib = loss->mem_mib;
+    for (guint i = 0; i < model->waiting_mib->len; i++)
+        starting_mib += g_array_index(model->waiting_mib, guint64, i);
+    empty_hosts(model);
+    tell_all(model, FALSE);
+    for (guint i = 0; i < model->guests->len; i++) {
+        const Guest *guest = guest_at(model, i);
+        if (!model->lost[guest->at] || guest->tied || !may_be_crowded_out(model, i, starting_mib))
+            continue;
+        HaCapacityVm *vm = g_new0(HaCapacityVm, 1);
+        vm->vm = g_strdup(guest->vm->name);
+        vm->mem_mib = guest->mem_mib;
+        vm->compromise = HA_COMPROMISE_ORDER;
+        vm->why = g_strdup_printf("may stay down: if other VMs start first, no host may have %" G_GUINT64_FORMAT
+                                  " MiB left; migrate VMs so that one host has more free memory",
+            guest->mem_mib);
+        ha_sorted_put(loss->compromised, vm);
+    }
+    tell_all(model, TRUE);
+}
+
 HaCapacityLoss *ha_capacity_model_lose(Model *model)
 {
     HaCapacityLoss *loss = g_new0(HaCapacityLoss, 1);
@@ -414,5 +482,7 @@ HaCapacityLoss *ha_capacity_model_lose(Model *model)
             add_placed(model, loss);
         add_down(model, loss, better ? tighter : down);
     }
+    if (!loss->n_short)
+        add_uncertain(model, loss);
     return loss;
 }

@@ -41,6 +41,8 @@ typedef struct {
     Node *nodes;
     guint n_nodes;
     GArray *guests;    /* Guest that would be recovered, the big ones first */
+    GArray *waiting_mib; /* guint64: of the VMs that are down already, and may start at any time */
+    guint effort;        /* what is left for ha_crowding_is_possible */
     guint8 *verdicts;  /* [guest * n_nodes + node] */
     HaRules *rules;    /* with the VMs where the packing at hand has them, */
     HaSeats *seats;    /* and so are these */

@@ -79,6 +79,7 @@ static void add_compromises(GString *text, const HaCapacity *capacity)
         [HA_COMPROMISE_FAILING] =
             "would restart on failing hardware, so the reserve depends on a host that needs repair",
         [HA_COMPROMISE_DRAINED] = "would restart on a host that is being drained",
+        [HA_COMPROMISE_ORDER] = "may stay down if other VMs start first and take the memory",
     };
     for (guint i = 0; i < HA_COMPROMISES; i++) {
         if (!capacity->compromised[i]->len)

@@ -207,6 +207,43 @@ static void a_tighter_packing_is_tried(void **state)
     ha_view_free(view);
 }
 
+static const char *uncertain(const HaCapacity *capacity)
+{
+    const GPtrArray *names = capacity->compromised[HA_COMPROMISE_ORDER];
+    assert_in_range(names->len, 0, 1);
+    return names->len ? names->pdata[0] : "";
+}
+
+/* Pacemaker spreads the VMs by their number, in any order. */
+static void a_vm_that_others_could_crowd_out_is_named(void **state)
+{
+    static const struct {
+        guint64 free_gib[2], small_gib[2], waiting_gib;
+        const char *named;
+    } table[] = {
+        {{8, 8}, {2, 2}, 0, "big"}, /* a small one on each host */
+        {{8, 10}, {2, 2}, 0, ""},   /* both are needed to fill node3, and then node2 is free */
+        {{8, 10}, {2, 2}, 2, "big"},
+        {{8, 16}, {8, 8}, 0, ""}, /* full to the brim, but any order fits */
+    };
+    for (guint i = 0; i < G_N_ELEMENTS(table); i++) {
+        HaView *view = fixture_new(3);
+        fixture_says(view, "node2", "stranger2", HA_VM_RUNNING, (16 - table[i].free_gib[0]) * 1024);
+        fixture_says(view, "node3", "stranger3", HA_VM_RUNNING, (16 - table[i].free_gib[1]) * 1024);
+        fixture_add(view, "big", "node1", 8 * 1024);
+        fixture_add(view, "small1", "node1", table[i].small_gib[0] * 1024);
+        fixture_add(view, "small2", "node1", table[i].small_gib[1] * 1024);
+        if (table[i].waiting_gib)
+            fixture_add(view, "down", NULL, table[i].waiting_gib * 1024);
+        g_autoptr(HaCapacity) capacity = ha_capacity_check_node(view, "node1");
+        assert_int_equal(capacity->n_bad, 0);
+        assert_string_equal(uncertain(capacity), table[i].named);
+        g_autofree char *sentence = ha_capacity_sentence(capacity);
+        assert_int_equal(strstr(sentence, "big may stay down") != NULL, *table[i].named != 0);
+        ha_view_free(view);
+    }
+}
+
 static void memory_in_pieces_is_said(void **state)
 {
     HaView *view = fixture_new(3);
@@ -334,6 +371,21 @@ static void together_is_placed_as_one(void **state)
     fixture_says(view, "node3", "stranger3", HA_VM_RUNNING, 9 * 1024);
     g_autoptr(HaCapacity) fuller = ha_capacity_check(view, 1);
     assert_true(is_down(loss_of(fuller, "node1"), "pair1") != is_down(loss_of(fuller, "node1"), "pair2"));
+    ha_view_free(view);
+}
+
+static void a_follower_goes_only_where_it_may_run(void **state)
+{
+    HaView *view = fixture_new(2);
+    fixture_add(view, "pair1", "node1", 2048);
+    fixture_add(view, "pair2", "node1", 1024)->threshold = 1;
+    fixture_place(view, "pair2", "node2")->failures = 1;
+    group_with(view, "pair", HA_AFFINITY_TOGETHER);
+    member(view, "pair1", "pair");
+    member(view, "pair2", "pair");
+    g_autoptr(HaCapacity) capacity = ha_capacity_check_node(view, "node1");
+    assert_false(is_down(loss_of(capacity, "node1"), "pair1"));
+    assert_true(is_down(loss_of(capacity, "node1"), "pair2"));
     ha_view_free(view);
 }
 
@@ -536,6 +588,8 @@ int main(void)
         cmocka_unit_test(a_host_that_takes_nothing_is_no_refuge),
         cmocka_unit_test(what_is_not_wanted_is_not_recovered),
         cmocka_unit_test(a_tighter_packing_is_tried),
+        cmocka_unit_test(a_vm_that_others_could_crowd_out_is_named),
+        cmocka_unit_test(a_follower_goes_only_where_it_may_run),
         cmocka_unit_test(memory_in_pieces_is_said),
         cmocka_unit_test(a_disk_of_one_host_goes_down_with_it),
         cmocka_unit_test(hard_rules_count),
