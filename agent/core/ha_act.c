@@ -123,7 +123,7 @@ static guint64 watched_ms(const HaCore *core, const HaConfigVm *vm)
 guint64 ha_move_ms(const HaCore *core, const HaConfigVm *vm)
 {
     const HaNote *begun = ha_memory_begun(core->memory, vm->name);
-    if (!begun || (vm->pin && (begun->id >> 32 == core->my_term || vm->pin_mode != HA_MOVE_LIVE)))
+    if (!begun || (vm->pin && (ha_note_term(begun->id) == core->my_term || vm->pin_mode != HA_MOVE_LIVE)))
         return watched_ms(core, vm);
     /* This leader has not watched all of it. The time of its beginning may be another clock's. */
     const HaTransfer *transfer = transfer_of(core->view, vm->name, begun->from, begun->to);

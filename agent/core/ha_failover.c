@@ -6,9 +6,13 @@
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/util/ha_vm_name.h"
 
+#define STEP_MS 1500 /* a clock that changes by less has not been set: it may be read in whole seconds */
+#define DELIVERY_MS 5000 /* a note that seems older, or to come from the future, was dated by another clock */
+
 struct HaFailovers {
     GPtrArray *records; /* HaFailover* */
     guint max;
+    gint64 clock_ms; /* Unix time less monotonic time, when the records last followed it; 0 unknown */
 };
 
 static const char *const words[HA_FAILOVER_STATES] = {
@@ -146,7 +150,65 @@ HaFailoverVm *ha_failover_vm(HaFailover *failover, const char *vm)
     return entry;
 }
 
+/* ---- clocks ---- */
+
+static void shift(gint64 *at_ms, gint64 by_ms)
+{
+    *at_ms += *at_ms ? by_ms : 0;
+}
+
+static void shift_all(HaFailover *failover, gint64 by_ms)
+{
+    gint64 *times[] = {&failover->heard_ms, &failover->declared_ms, &failover->fenced_ms, &failover->ended_ms,
+        &failover->heard_again_ms, &failover->offline_ms};
+    for (guint i = 0; i < G_N_ELEMENTS(times); i++)
+        shift(times[i], by_ms);
+    for (guint i = 0; i < failover->vms->len; i++)
+        shift(&((HaFailoverVm *)failover->vms->pdata[i])->recovered_ms, by_ms);
+}
+
+void ha_failovers_follow_clock(HaFailovers *failovers, gint64 clock_ms)
+{
+    gboolean was_set = failovers->clock_ms && ABS(clock_ms - failovers->clock_ms) >= STEP_MS;
+    for (guint i = 0; was_set && i < failovers->records->len; i++) {
+        HaFailover *failover = failovers->records->pdata[i];
+        if (failover->state != HA_FAILOVER_DONE && failover->state != HA_FAILOVER_VOID)
+            shift_all(failover, clock_ms - failovers->clock_ms);
+    }
+    failovers->clock_ms = clock_ms;
+}
+
+static HaFailover *begun_by(const HaFailovers *failovers, const HaNote *note)
+{
+    for (guint i = 0; note->kind == HA_NOTE_FAILOVER_BEGUN && i < failovers->records->len; i++)
+        if (((const HaFailover *)failovers->records->pdata[i])->id == note->id)
+            return failovers->records->pdata[i];
+    return NULL;
+}
+
+guint64 ha_failovers_age_ms(const HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms)
+{
+    const HaFailover *failover = begun_by(failovers, note);
+    return failover ? (guint64)MAX(now_unix_ms - failover->heard_ms, 1) : 0;
+}
+
+void ha_failovers_adopt_clock(HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms)
+{
+    HaFailover *failover = begun_by(failovers, note);
+    if (!failover || !note->age_ms)
+        return;
+    gint64 senders_ms = failover->heard_ms + (gint64)note->age_ms;
+    if (ABS(now_unix_ms - senders_ms) >= DELIVERY_MS)
+        shift_all(failover, now_unix_ms - senders_ms);
+}
+
 /* ---- what notes say ---- */
+
+/* A later note may come from another leader, or from a clock that was set. Its duration holds on any clock. */
+static gint64 time_of(const HaFailover *failover, const HaNote *note)
+{
+    return failover->heard_ms + (gint64)MIN(note->value, G_MAXUINT32);
+}
 
 static void learn_begun(HaFailovers *failovers, const HaNote *note)
 {
@@ -181,11 +243,11 @@ static void learn_recovered(HaFailover *failover, const HaNote *note)
     HaFailoverVm *vm = ha_failover_vm(failover, note->vm);
     g_free(vm->to);
     vm->to = g_strdup(note->to);
-    vm->recovered_ms = note->at_ms;
+    vm->recovered_ms = time_of(failover, note);
     vm->told = TRUE;
     g_clear_pointer(&vm->why, g_free);
     if (failover->state == HA_FAILOVER_PARTIAL)
-        complete(failover, note->at_ms);
+        complete(failover, vm->recovered_ms);
 }
 
 static void learn_unplaced(HaFailover *failover, const HaNote *note)
@@ -200,7 +262,7 @@ static void learn_unplaced(HaFailover *failover, const HaNote *note)
 static void learn_end(HaFailover *failover, const HaNote *note, HaFailoverState state)
 {
     failover->state = state;
-    failover->ended_ms = note->at_ms;
+    failover->ended_ms = time_of(failover, note);
     for (guint i = 0; i < failover->vms->len; i++) { /* every other VM was said to have an end of its own */
         HaFailoverVm *vm = failover->vms->pdata[i];
         vm->unwanted |= !vm->recovered_ms && !vm->why;
@@ -219,7 +281,7 @@ void ha_failovers_learn(HaFailovers *failovers, const HaNote *note)
         return; /* its beginning was not heard */
     switch (note->kind) {
     case HA_NOTE_NODE_FENCED:
-        failover->fenced_ms = note->at_ms;
+        failover->fenced_ms = time_of(failover, note);
         failover->fenced_told = TRUE;
         g_free(failover->heartbeat);
         failover->heartbeat = g_strdup(note->text);

@@ -6,7 +6,7 @@
  * outrank what it saw. So whoever leads next goes on where the dead leader stopped. A program that has only the notes
  * (`hactl failover`) folds the same records out of them.
  *
- * Times are Unix ms of the leader's clock. `heard_ms` is when the host's last report came: it died at most a report's
+ * Times are Unix ms of the observer's clock. `heard_ms` is when the host's last report came: it died at most a report's
  * period (2 s) later. The other times are when the leader saw it: some tens of ms after the fact.
  */
 #ifndef HA_FAILOVER_H
@@ -74,6 +74,17 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaFailovers, ha_failovers_free)
 
 /** ha_failovers_learn - take a note in; any kind, ascending ids. What it says outranks what was observed. */
 void ha_failovers_learn(HaFailovers *failovers, const HaNote *note);
+
+/** ha_failovers_follow_clock - keep the durations of unfinished records right when the clock is set.
+ * @clock_ms: Unix time less monotonic time. */
+void ha_failovers_follow_clock(HaFailovers *failovers, gint64 clock_ms);
+
+/** ha_failovers_adopt_clock - convert the record that @note, just received and learned, has begun to this host's clock.
+ * That takes HaNote.age_ms, which hosts before 1.1 do not send. */
+void ha_failovers_adopt_clock(HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms);
+
+/** ha_failovers_age_ms - HaNote.age_ms for repeating @note. */
+guint64 ha_failovers_age_ms(const HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms);
 
 /** ha_failovers_list - HaFailover*, in the order in which they began; at most HA_FAILOVERS_KEPT unless told otherwise. Those with id 0 are
  * suspicions, not to be shown. Borrowed. */

@@ -400,7 +400,9 @@ static guint least_wanted(const HaMemory *memory)
 /* Each leader numbers its notes from 1, below its term. */
 static gboolean follows(const HaNote *note, const HaNote *newest)
 {
-    gboolean same_term = note->id >> 32 == newest->id >> 32;
+    gboolean same_term = ha_note_term(note->id) == ha_note_term(newest->id);
+    if (note->id > newest->repeated_to && newest->repeated_to > newest->id)
+        return FALSE; /* its sender was lost or overtaken while it repeated them */
     return same_term ? note->id == newest->id + 1 : (guint32)note->id == 1;
 }
 

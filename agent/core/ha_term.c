@@ -11,10 +11,15 @@ void ha_term_repeat_notes(HaCore *core, GPtrArray *effects)
 {
     const GPtrArray *notes = ha_memory_notes(core->memory);
     guint first = notes->len > HA_NOTES_REPEATED ? notes->len - HA_NOTES_REPEATED : 0;
-    for (guint i = 0; i < notes->len; i++)
-        if (i >= first || ha_note_is_failover(((const HaNote *)notes->pdata[i])->kind) ||
-            ha_memory_is_lasting(core->memory, i))
-            ha_emit(core, effects, HA_EFFECT_NOTE, 0)->note = ha_note_copy(notes->pdata[i]);
+    for (guint i = 0; i < notes->len; i++) {
+        if (i < first && !ha_note_is_failover(((const HaNote *)notes->pdata[i])->kind) &&
+            !ha_memory_is_lasting(core->memory, i))
+            continue;
+        HaNote *note = ha_note_copy(notes->pdata[i]);
+        note->repeated_to = MAX(note->repeated_to, ha_memory_newest(core->memory));
+        note->age_ms = ha_failovers_age_ms(core->failovers, note, core->view->now_unix_ms);
+        ha_emit(core, effects, HA_EFFECT_NOTE, 0)->note = note;
+    }
 }
 
 /* Learnt when it has come round through the group, in the order in which everybody hears it: what a former leader said
@@ -36,7 +41,7 @@ static gboolean introduced(HaCore *core, GPtrArray *effects)
 {
     const GPtrArray *notes = ha_memory_notes(core->memory);
     const HaNote *newest = notes->len ? notes->pdata[notes->len - 1] : NULL;
-    if (newest && newest->id >> 32 >= core->my_term)
+    if (newest && ha_note_term(newest->id) >= core->my_term)
         return TRUE;
     if (core->view->now_ms - core->introduced_ms >= HA_REPEAT_MS)
         introduce(core, effects);

@@ -9,7 +9,7 @@ struct HdStep {
 /* @term: this leader's. The events of earlier leaders, which it repeats for newcomers, are not raised again. */
 static void raise_event(HdDaemon *daemon, const HaNote *note, guint64 term)
 {
-    if (note->id <= daemon->own.step->raised_id || note->id >> 32 != term)
+    if (note->id <= daemon->own.step->raised_id || ha_note_term(note->id) != term)
         return;
     daemon->own.step->raised_id = note->id;
     HD_PARTS_CALL(daemon, event_raised, note);

@@ -206,7 +206,7 @@ static void close_move(Sim *sim, guint node, const HaNote *note)
 /* Each leader numbers its notes from 1, below its term. */
 static gboolean missed_some(const HaNote *newest, const HaNote *note)
 {
-    gboolean same_term = note->id >> 32 == newest->id >> 32;
+    gboolean same_term = ha_note_term(note->id) == ha_note_term(newest->id);
     return note->id > newest->id && (same_term ? note->id != newest->id + 1 : (guint32)note->id != 1);
 }
 

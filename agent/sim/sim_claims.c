@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/history/ha_note_query.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_stay.h"
 #include "agent/sim/sim_truth.h"
@@ -114,16 +115,28 @@ static void check_failed_over(Sim *sim, guint leader, guint node, const HaNote *
         if (!last || last->node != node || last->until_ms == SIM_STAY_LASTS || !sim->vms[i].wanted_running)
             continue;
         gboolean lost = known->witness == SIM_NOBODY && last->until_ms - last->from_ms > SIM_TRUTH_LAG_MS &&
-                        last->until_ms > sim->truth->nodes[node].failed_over_ms;
+                        last->until_ms > sim->truth->nodes[node].failed_over_ms &&
+                        last->until_ms + SIM_TRUTH_LAG_MS / 2 >= sim->truth->nodes[node].heard_ms;
         if (lost && known->explained_ms < last->until_ms &&
             sim_truth_sees(sim, leader, last->until_ms - SIM_TRUTH_LAG_MS))
             refute(sim, note, i, "went down with that host and does not run");
     }
 }
 
+/* The timeline has no negative duration, and none is longer than the world has existed. */
+static void check_duration(Sim *sim, const HaNote *note)
+{
+    if (note->value <= (guint64)sim->now_ms + SIM_TRUTH_LAG_MS && !(note->text && strstr(note->text, "after -")))
+        return;
+    g_autofree char *sentence = ha_note_sentence(note);
+    sim_fail(sim, SIM_UNTRUE, "an event says \"%s\", which is no possible duration", sentence);
+}
+
 void sim_claims_note(Sim *sim, guint leader, const HaNote *note)
 {
     guint node = sim_find_node(sim, note->node);
+    if (ha_note_is_failover(note->kind))
+        check_duration(sim, note);
     switch (note->kind) {
     case HA_NOTE_MOVE_LANDED:
     case HA_NOTE_MOVE_FAILED:
@@ -144,6 +157,7 @@ void sim_claims_note(Sim *sim, guint leader, const HaNote *note)
         break;
     case HA_NOTE_FAILOVER_BEGUN:
         sim->truth->nodes[node].lost_ms = sim->now_ms;
+        sim->truth->nodes[node].heard_ms = sim->now_ms - (gint64)note->age_ms;
         break;
     case HA_NOTE_VM_RECOVERED:
         check_recovered(sim, node, note);

@@ -93,7 +93,8 @@ static gboolean failure_follows(const Sim *sim, const HaCore *core)
 static void judge(Sim *sim, const HaCore *core, const Asked *asked, const char *refusal)
 {
     const char *command = ha_request_row(asked->request->kind)->command;
-    if (refusal && !failure_follows(sim, core) && dry_run(core, asked->request) == VERDICT_ACCEPTED)
+    gboolean changed = balances(asked->request->kind) && failure_follows(sim, core);
+    if (refusal && !changed && dry_run(core, asked->request) == VERDICT_ACCEPTED)
         sim_fail(sim, SIM_UNTRUE, "the dry run of 'hactl %s' shows no obstacle, but the request is refused: %s",
             command, refusal);
     const HaConfig *config = ha_core_view(core)->config;

@@ -2,6 +2,7 @@
 #include "agent/sim/sim_failback.h"
 
 #include "agent/core/model/ha_failback.h"
+#include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/util/ha_quiet.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_clock.h"
@@ -97,7 +98,8 @@ gboolean sim_failback_pin(Sim *sim, guint leader, const HaChange *change)
     gboolean fails_back = ha_failback_moves(&move);
     if (fails_back)
         check(sim, leader, vm, to, change->mode);
-    gboolean asked = move.pin_reason == HA_REASON_ADMIN && !sim_law_is_adopted(change->value);
+    gboolean asked = move.pin_reason == HA_REASON_ADMIN && !sim_law_is_adopted(change->value) &&
+                     !ha_move_kept_is_retry_hold(&move);
     vm->chosen_by_admin = asked && vm->group->policy->failback == HA_FAILBACK_YES ? 1U << to : 0;
     vm->boots_then = vm->boots;
     g_free(move.pin_by);

@@ -15,6 +15,7 @@
 #include "agent/sim/sim_rules.h"
 
 #define MONITOR_MS 10000
+#define OFF_VOID_MS 180000 /* the resource agent ignores a marker file after that (ra_off.h) */
 #define FOREVER_MS ((gint64)1 << 40)
 
 /* ---- pictures ---- */
@@ -515,6 +516,8 @@ static void on_monitor(Sim *sim, SimEvent *event)
     for (guint i = 0; sim->dc != SIM_NOBODY && !sim_disarm_holds(sim) && i < sim->n_vms; i++) {
         SimVm *vm = &sim->vms[i];
         guint at = sim_schedule_active_on(sim, vm);
+        if (vm->off_until_ms && sim->now_ms > vm->off_until_ms + OFF_VOID_MS)
+            vm->off_until_ms = 0;
         if (at == SIM_NOBODY || vm->act != SIM_ACT_NONE || vm->partial || sim_schedule_blocked(sim, vm) ||
             vm->off_until_ms || !sim->nodes[at].libvirt || sim->nodes[at].state != HA_NODE_ONLINE || sim_host_has(sim, at, i) ||
             sim_mover_works(sim, at, i))

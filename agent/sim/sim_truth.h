@@ -31,6 +31,7 @@ typedef struct {
     gint64 drained_ms;     /* when its last drain or evacuation was said to have begun */
     gint64 unclean_ms;     /* when Pacemaker last had it unclean */
     gint64 lost_ms;        /* when it was last said to be lost */
+    gint64 heard_ms;       /* and to have last responded. What went down before belongs to an earlier loss */
     gint64 failed_over_ms; /* when its last failover was said to have ended */
 } SimTruthNode;
 

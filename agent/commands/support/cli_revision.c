@@ -11,7 +11,7 @@
 
 char *cli_revision_of(guint64 id)
 {
-    return g_strdup_printf("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT, id >> 32, id & G_MAXUINT32);
+    return g_strdup_printf("%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT, ha_note_term(id), id & G_MAXUINT32);
 }
 
 static guint64 id_of(const char *revision)

@@ -326,10 +326,11 @@ static void look_at_pause(HaCore *core, gint64 now_ms)
 
 static void take_note(HaCore *core, const HaNote *note)
 {
-    core->term_seen = MAX(core->term_seen, note->id >> 32);
+    core->term_seen = MAX(core->term_seen, ha_note_term(note->id));
     if (!ha_memory_learn(core->memory, note, core->view->now_ms))
         return;
     ha_failovers_learn(core->failovers, note);
+    ha_failovers_adopt_clock(core->failovers, note, core->view->now_unix_ms);
     if (note->kind == HA_NOTE_LEADER && note->node && strcmp(note->node, core->view->self) != 0)
         follow(core, note->node);
 }
@@ -340,7 +341,7 @@ void ha_core_recall(HaCore *core, const GPtrArray *notes)
     g_assert(core->view->config);
     while (first > 0) { /* ids begin anew with a cluster */
         const HaNote *note = notes->pdata[first - 1], *next = first < notes->len ? notes->pdata[first] : NULL;
-        if (note->id >> 32 > core->view->config->term || (next && note->id >= next->id))
+        if (ha_note_term(note->id) > core->view->config->term || (next && note->id >= next->id))
             break;
         first--;
     }
@@ -457,6 +458,7 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
     core->view->own_unix_ms = event->now_s * 1000 + event->now_part_ms;
     core->view->now_unix_ms = ha_clock_now(core->view, core->view->own_unix_ms);
     core->view->now_s = core->view->now_unix_ms / 1000;
+    ha_failovers_follow_clock(core->failovers, core->view->now_unix_ms - event->now_ms);
     core->next_deadline_ms = G_MAXINT64;
     g_autofree char *reporter = event->kind == HA_EVENT_REPORT ? g_strdup(event->report->node) : NULL;
     apply_event(core, event, effects);

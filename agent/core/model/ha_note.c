@@ -46,6 +46,8 @@ static const HaField note_fields[] = {
     {HA_AT(HaNote, constraint), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "with moves_on: the ID of that constraint"},
     {HA_AT(HaNote, failback), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL | HA_FIELD_RARE,
         .doc = "the migration is a failback to a preferred host; its reason is balance"},
+    {HA_AT(HaNote, repeated_to), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
+    {HA_AT(HaNote, age_ms), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL, .max = G_GUINT64_CONSTANT(1) << 53},
     {NULL},
 };
 const HaRecord ha_note_record = {note_fields, sizeof(HaNote)};

@@ -95,7 +95,15 @@ typedef struct {
     char *moves_on_to;       /* nullable; with moves_on: where to, if a location constraint is the cause */
     char *constraint;        /* nullable; with moves_on_to: the ID of that constraint */
     gboolean failback;       /* a move with the reason BALANCE: it returns the VM to a preferred host */
+    guint64 repeated_to;     /* of a note that is repeated to a newcomer: the id of the last one that follows; else 0 */
+    guint64 age_ms;          /* FAILOVER_BEGUN: how long before it was sent the host last responded; 0 unknown */
 } HaNote;
+
+/** ha_note_term - the term of the leader that gave a note this @id. */
+static inline guint64 ha_note_term(guint64 id)
+{
+    return id >> 32;
+}
 
 #define HA_NOTE_CHANGES_MAX 1000u /* on the wire, of each list */
 

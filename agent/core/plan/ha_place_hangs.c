@@ -3,6 +3,8 @@
 
 #include "agent/core/storage/ha_hang.h"
 
+#define PARTING_VALID_MS 60000 /* by then a host that has left the group is fenced, or only its hactld is down */
+
 /* A migration ends with a flush of the disks, and closes every image, also a CD-ROM's. */
 HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_detail)
 {
@@ -16,6 +18,9 @@ HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_deta
     }
     const HaReport *report = node ? ha_view_report(view, node) : NULL;
     const HaViewReport *stale = node && !report ? ha_view_last_report(view, node) : NULL;
+    const HaViewReport *parting = node && !report && !stale ? ha_view_parting(view, node) : NULL;
+    if (parting && view->now_ms - parting->at_ms < PARTING_VALID_MS)
+        stale = parting;
     if (stale && ha_facts_find(stale->report->facts, HA_HANG, vm->name)) {
         *ret_detail = g_strdup_printf(
             "its disk I/O was hanging when %s last reported; run 'systemctl restart hactld' on that host", node);

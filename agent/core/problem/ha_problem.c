@@ -379,8 +379,9 @@ static const HaProblem migration[] = {
         "The VM keeps running on the source host. If the retries also fail, fix the error that the message and 'hactl "
         "migrate history' show."},
     {"move-held", STATUS, 0, "a VM is held on its host against a constraint",
-        "A Pacemaker constraint would move the VM to a host that is being emptied or cannot take "
-        "it. hactl holds the VM where it is until that changes. The VM is still protected, and can be drained or "
+        "A Pacemaker constraint would move the VM to a host that is being emptied or cannot take it, or would at once "
+        "repeat a migration that has just failed. hactl holds the VM where it is until that changes, or until the next "
+        "retry is due. The VM is still protected, and can be drained or "
         "evacuated. Remove the constraint that the message names if you no longer need it."},
     {"move-lost", STATUS, 0, "a migration did not finish",
         "The target host went offline, or the VM was told to stop, before the migration completed. If the VM should be "

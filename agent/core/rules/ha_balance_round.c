@@ -279,7 +279,7 @@ static guint64 moves_left_over(const HaCore *core)
     for (guint i = notes->len; i-- > 0;) {
         const HaNote *note = notes->pdata[i];
         if (note->kind == HA_NOTE_BALANCE && !note->vm)
-            return note->id >> 32 == core->my_term ? 0 : note->value - MIN(handled, note->value);
+            return ha_note_term(note->id) == core->my_term ? 0 : note->value - MIN(handled, note->value);
         handled += note->kind == HA_NOTE_BALANCE ||
                    (note->kind == HA_NOTE_MOVE_BEGUN && note->reason == HA_REASON_BALANCE && !note->failback);
     }

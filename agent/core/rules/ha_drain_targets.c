@@ -18,8 +18,32 @@ static void clear(void *thing)
 
 static const HaRecallKind TARGETS = {HA_RECALL_VMS, sizeof(Target), clear};
 
+static gboolean is_making_room(const HaConfig *config, const HaConfigNode *node)
+{
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        if (vm->mark.id && vm->pin_reason == HA_REASON_BALANCE && g_strcmp0(vm->pin_by, ha_node_wish(node)->by) == 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+gboolean ha_drain_targets_await_room(const HaCore *core, const HaConfigNode *node, const HaPlan *plan)
+{
+    g_autoptr(GHashTable) aims = is_making_room(core->view->config, node) ? ha_drain_targets_list(core, node->node) : NULL;
+    for (guint i = 0; aims && i < plan->moves->len; i++) {
+        const HaPlanMove *move = plan->moves->pdata[i];
+        const char *aim = g_hash_table_lookup(aims, move->vm);
+        if (aim && move->to && !g_str_equal(aim, move->to))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 void ha_drain_targets_keep(HaCore *core, const HaConfigNode *node, const HaPlan *plan)
 {
+    if (ha_drain_targets_await_room(core, node, plan))
+        return;
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
         if (move->block != HA_BLOCK_NONE || g_strcmp0(move->from, node->node) != 0)

@@ -12,6 +12,10 @@
 /** ha_drain_targets_keep - @plan is for the drain of @node, which has begun. */
 void ha_drain_targets_keep(HaCore *core, const HaConfigNode *node, const HaPlan *plan);
 
+/** ha_drain_targets_await_room - does @plan depart from the kept targets while a VM is still making room for this
+ * drain? That VM counts on both its hosts until it has arrived. Such a plan is neither kept nor begun. */
+gboolean ha_drain_targets_await_room(const HaCore *core, const HaConfigNode *node, const HaPlan *plan);
+
 /** ha_drain_targets_list - what was kept for the present drain of @node. Returns: (transfer full) vm -> node, both
  * borrowed; NULL when it is not being drained. */
 GHashTable *ha_drain_targets_list(const HaCore *core, const char *node);

@@ -8,6 +8,7 @@
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_repair.h"
 #include "agent/core/rules/ha_stray.h"
@@ -271,9 +272,11 @@ static void keep_running(HaDrainWork *wish)
 }
 
 /* A VM that fits nowhere may fit when the queue has moved others. The room that is being made for it must stay free. */
-static void await_room(const HaView *view, const HaConfigNode *node, HaDrainWork *wish)
+static void await_room(const HaCore *core, const HaConfigNode *node, HaDrainWork *wish)
 {
-    gboolean lacks = FALSE, returns = ha_node_wish(node)->kind == HA_WISH_RETURN;
+    const HaView *view = core->view;
+    gboolean lacks = ha_drain_targets_await_room(core, node, wish->plan);
+    gboolean returns = ha_node_wish(node)->kind == HA_WISH_RETURN;
     for (guint i = 0; i < wish->plan->moves->len; i++) {
         const HaPlanMove *move = wish->plan->moves->pdata[i];
         lacks |= move->block == HA_BLOCK_NO_TARGET || move->reason == HA_REASON_BALANCE || (returns && !move->to);
@@ -314,7 +317,7 @@ HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node)
             g_ptr_array_add(wish.ready, move);
     }
     if (!over)
-        await_room(core->view, node, &wish);
+        await_room(core, node, &wish);
     keep_together(core, &wish);
     keep_restarts_last(core->view, node, &wish);
     keep_wave(&wish);

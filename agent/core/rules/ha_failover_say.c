@@ -23,6 +23,7 @@ void ha_failover_say_begun(HaCore *core, HaFailover *failover, GPtrArray *effect
     for (guint i = 0; i < failover->vms->len && names->len < NAMES_BYTES_MAX; i++)
         ha_vm_name_list_add(names, ((const HaFailoverVm *)failover->vms->pdata[i])->vm);
     note->text = g_string_free(names, FALSE);
+    note->age_ms = (guint64)MAX(core->view->now_unix_ms - failover->heard_ms, 1);
     ha_speak(core, effects, note);
 }
 
@@ -52,7 +53,7 @@ void ha_failover_say_vms(HaCore *core, HaFailover *failover, GPtrArray *effects)
 
 static double seconds(const HaFailover *failover, gint64 at_ms)
 {
-    return (double)(at_ms - failover->heard_ms) / 1000.0;
+    return (double)MAX(at_ms - failover->heard_ms, 0) / 1000.0;
 }
 
 typedef struct {

@@ -113,7 +113,8 @@ static void note_reported_vms(const HaConfig *config, const HaReport *report, Ha
     for (guint i = 0; i < report->vms->len; i++) {
         const HaReportVm *told = report->vms->pdata[i];
         const HaConfigVm *vm = ha_config_find_vm(config, told->name);
-        gboolean there = told->state == HA_VM_RUNNING || told->state == HA_VM_MIGRATING;
+        gboolean there = told->state == HA_VM_RUNNING || told->state == HA_VM_MIGRATING ||
+                         told->state == HA_VM_PAUSED || told->state == HA_VM_IO_ERROR;
         if (there && (!config || (vm && vm->wanted_running && vm->managed)))
             ha_failover_vm(failover, told->name);
     }

@@ -25,8 +25,8 @@ static void add_unexplained(const HaConfigVm *vm, GPtrArray *findings)
             names, "%s%s", i ? ", " : "; its location constraints are ", ha_bar_name(vm->scored->pdata[i]));
     ha_finding_add(findings, "move-held", HA_FINDING_WARNING, vm->name,
         ha_remedy("run `cibadmin --query --scope constraints` to find the constraint, and remove or change it"),
-        "hactl holds the VM on %s after its migration, because Pacemaker would otherwise move or stop it%s",
-        vm->kept_on, names->str);
+        "hactl holds the VM on %s after %s migration, because Pacemaker would otherwise move or stop it%s",
+        vm->kept_on, ha_move_kept_is_retry_hold(vm) ? "a failed" : "its", names->str);
 }
 
 static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findings)
@@ -36,7 +36,8 @@ static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findin
     HaDraw draw = ha_draw_from(view, vm, vm->kept_on);
 
     if (!draw.node) {
-        if (!ha_move_kept_is_retry_hold(vm) && (!end || ABS(view->now_s - end->time_s) >= KEPT_SETTLED_S))
+        gboolean settled = !end || ABS(view->now_s - end->time_s) >= KEPT_SETTLED_S;
+        if (ha_move_kept_is_retry_hold(vm) ? vm->scored->len > 0 : settled)
             add_unexplained(vm, findings);
         return;
     }

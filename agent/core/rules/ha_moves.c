@@ -28,6 +28,7 @@
 #include "agent/core/rules/ha_rule.h"
 
 #define TAKEOVER_PATIENCE_MS 20000 /* an idle Pacemaker that has not begun to migrate a VM by then is not about to */
+#define UNMARK_STALL_MS 10000      /* time without a chance to write, as after a lost answer, uses up no patience */
 
 typedef struct {
     char *name;
@@ -35,6 +36,7 @@ typedef struct {
     gint64 half_since_ms;                   /* half of it arrives from nowhere; 0 none */
     gint64 idle_pin_since_ms;               /* pinned with nothing in flight in the cluster, since; 0 not */
     gint64 unmark_since_ms;                 /* its mark is to be removed, since; 0 not */
+    gint64 unmark_tried_ms;                 /* that could last be written */
     gint64 cancel_sent_ms, cleanup_sent_ms; /* 0 never */
     char *cleaned_key;                      /* the failure that was cleaned up last; NULL none */
     char *cancel_node;                      /* we asked for its migration's end there; NULL not */
@@ -220,8 +222,11 @@ static HaChange *unpin_change(HaCore *core, const HaConfigVm *vm)
     Move *mark = move_of(core, vm->name);
     const char *source = takeover_source(view, vm);
     gboolean due = source && must_leave(view, vm, source);
-    if (!mark->unmark_since_ms || (due && core->acting))
+    gboolean stalled = view->now_ms - mark->unmark_tried_ms > UNMARK_STALL_MS;
+    if (!mark->unmark_since_ms || (due && core->acting) || (stalled && !due))
         mark->unmark_since_ms = view->now_ms;
+    if (ha_write_ready(core))
+        mark->unmark_tried_ms = view->now_ms;
     gboolean patient = view->now_ms - mark->unmark_since_ms < TAKEOVER_PATIENCE_MS;
     if (due && patient) {
         ha_wake_at(core, mark->unmark_since_ms + TAKEOVER_PATIENCE_MS);
@@ -438,7 +443,7 @@ static HaNote *landed_note(HaCore *core, const HaConfigVm *vm, Move *mark, HaKep
 static void inherit_cancel(const HaCore *core, const HaConfigVm *vm, Move *mark)
 {
     const HaNote *begun = ha_memory_begun(core->memory, vm->name);
-    if (!mark->cancel_node && !mark->landed_since_ms && begun && begun->id >> 32 != core->my_term)
+    if (!mark->cancel_node && !mark->landed_since_ms && begun && ha_note_term(begun->id) != core->my_term)
         mark->cancel_node = g_strdup(begun->from);
 }
 

@@ -125,7 +125,9 @@ static void watch_running(const HaView *view, const HaConfigVm *vm, Run *run, co
 static void watch_vm(const HaView *view, const HaConfigVm *vm, Run *run)
 {
     HaWhere where = ha_view_where(view, vm->name);
-    gboolean runs = where.report && where.state == HA_VM_RUNNING;
+    /* A constraint can make Pacemaker migrate a VM in the second in which it has booted. */
+    gboolean leaves_anew = where.report && where.state == HA_VM_MIGRATING && has_booted(view, run, &where);
+    gboolean runs = (where.report && where.state == HA_VM_RUNNING) || leaves_anew;
     if (vm->pin)
         run->moved_ms = view->now_ms;
     if (!vm->managed || (!vm->wanted_running && !runs)) /* its next boot is a start that somebody has asked for */

@@ -68,19 +68,17 @@ static gboolean has_vm(const HaWave *wave, const char *vm)
     return FALSE;
 }
 
-/* A VM of the same hard-together group is in the wave: this one has to go with it. */
-static gboolean has_companion(const HaCore *core, const HaWave *wave, const HaPlanMove *move)
+/* A VM of the same hard-together group is in the wave: this one has to go with it.
+ * Returns: borrowed, that VM's target; NULL if there is none. */
+static const char *companion_target(const HaCore *core, const HaWave *wave, const HaPlanMove *move)
 {
-    const HaConfig *config = core->view->config;
-    const char *group = ha_config_find_vm(config, move->vm)->group;
-    if (move->exempt || !ha_rules_bound(ha_config_find_group(config, group)))
-        return FALSE;
-    for (guint i = 0; i < wave->notes->len; i++) {
-        const HaConfigVm *other = ha_config_find_vm(config, ((const HaNote *)wave->notes->pdata[i])->vm);
-        if (g_strcmp0(other->group, group) == 0)
-            return TRUE;
+    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
+    for (guint i = 0; group && i < wave->notes->len; i++) {
+        const HaNote *begun = wave->notes->pdata[i];
+        if (ha_plan_bound(core->view, begun->vm) == group)
+            return begun->to;
     }
-    return FALSE;
+    return NULL;
 }
 
 /* Each wish was planned by itself: does the move still fit beside those of the others? */
@@ -122,8 +120,9 @@ static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMov
     guint limit = ha_core_limits(core).moves_per_node;
     if (has_vm(wave, move->vm))
         return FALSE;
-    if (has_companion(core, wave, move))
-        return TRUE;
+    const char *companion = companion_target(core, wave, move);
+    if (companion) /* another wish may have sent that VM elsewhere */
+        return g_str_equal(companion, move->to);
     if (wave->moves >= wave->moves_max || (wave->lanes > 1 && !suits(core, wave, move)))
         return FALSE;
     if (move->mode == HA_MOVE_LIVE && ha_mover_source(core->view, ha_config_find_vm(core->view->config, move->vm)))

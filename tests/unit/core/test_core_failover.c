@@ -38,6 +38,37 @@ static void a_failover_is_told_step_by_step(void **state)
     scene_free(&scene);
 }
 
+static void durations_survive_a_clock_that_is_set(void **state)
+{
+    for (gint64 by_s = -900; by_s <= 900; by_s += 1800) {
+        Scene scene = scene_new();
+        lose_node3(&scene, TRUE);
+        scene.clock_set_s = by_s;
+        recover(&scene, TRUE);
+        assert_int_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm1")->value, 6000);
+        assert_int_equal(said(&scene, HA_NOTE_FAILOVER_DONE, NULL)->value, 7250);
+        assert_non_null(strstr(said(&scene, HA_NOTE_FAILOVER_DONE, NULL)->text, "fenced after 4.0 s"));
+        scene_free(&scene);
+    }
+}
+
+/* Pacemaker's history lacks it, as after an election. */
+static void a_vm_that_was_paused_is_lost_with_its_host(void **state)
+{
+    Scene scene = scene_new();
+    fixture_add(scene.world, "vm3", NULL, 512);
+    look(&scene, TRUE);
+    HaReport *report = ha_report_new("node3", 3);
+    HaReportVm *paused = ha_report_vm_new("vm3");
+    paused->state = HA_VM_IO_ERROR;
+    report->libvirt = HA_LIBVIRT_OK;
+    g_ptr_array_add(report->vms, paused);
+    step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+    lose_node3(&scene, TRUE);
+    assert_string_equal(said(&scene, HA_NOTE_FAILOVER_BEGUN, NULL)->text, "vm1 vm2 vm3");
+    scene_free(&scene);
+}
+
 /* It waited for others until its own host was back: there it runs again. */
 static void a_host_that_boots_may_take_its_own(void **state)
 {
@@ -635,6 +666,8 @@ int main(void)
         cmocka_unit_test(a_cut_that_heals_is_no_fencing),
         cmocka_unit_test(the_fencing_has_pacemakers_time),
         cmocka_unit_test(an_admins_stop_is_not_missed),
+        cmocka_unit_test(durations_survive_a_clock_that_is_set),
+        cmocka_unit_test(a_vm_that_was_paused_is_lost_with_its_host),
         cmocka_unit_test(notes_alone_make_the_same_record),
         cmocka_unit_test(records_are_bounded_and_nonsense_is_passed_over),
         cmocka_unit_test(a_failed_start_on_the_host_that_is_back_is_no_recovery),

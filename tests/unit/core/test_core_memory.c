@@ -204,6 +204,22 @@ static void what_had_begun_before_missed_notes_is_not_known_to_go_on(void **stat
     }
 }
 
+static void a_repetition_that_breaks_off_is_a_gap(void **state)
+{
+    for (guint64 last = 3; last <= 4; last++) {
+        HaMemory *memory = memory_new();
+        HaNote *begun = ha_note_new(HA_NOTE_MOVE_BEGUN);
+        begun->id = 3;
+        begun->repeated_to = last;
+        begun->vm = g_strdup("vm1");
+        assert_true(ha_memory_learn(memory, begun, 0));
+        learn(memory, (1ull << 32) + 1, HA_NOTE_LEADER, NULL, NULL, 0);
+        assert_int_equal(ha_memory_begun(memory, "vm1") != NULL, last == 3);
+        ha_note_free(begun);
+        ha_memory_free(memory);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -215,6 +231,7 @@ int main(void)
         cmocka_unit_test(the_next_retry_is_the_earliest_that_lies_ahead),
         cmocka_unit_test(a_move_is_begun_until_its_end),
         cmocka_unit_test(what_had_begun_before_missed_notes_is_not_known_to_go_on),
+        cmocka_unit_test(a_repetition_that_breaks_off_is_a_gap),
         cmocka_unit_test(the_past_is_bounded),
         cmocka_unit_test(a_large_failover_is_kept_whole),
         cmocka_unit_test(a_huge_failover_keeps_its_frame),

@@ -13,13 +13,14 @@ typedef struct {
     GPtrArray *spoken; /* HaNote* */
     guint members;
     gint64 now_ms;
+    gint64 clock_set_s; /* by how much the host's clock has been set */
 } Scene;
 
 static inline void step(Scene *scene, HaEvent event)
 {
     g_autoptr(GPtrArray) effects = g_ptr_array_new_with_free_func((GDestroyNotify)ha_effect_free);
     event.now_ms = scene->now_ms;
-    event.now_s = 1000 + scene->now_ms / 1000;
+    event.now_s = 1000 + scene->clock_set_s + scene->now_ms / 1000;
     event.now_part_ms = scene->now_ms % 1000;
     ha_core_step(scene->core, &event, effects);
     for (guint i = 0; i < effects->len; i++) {
