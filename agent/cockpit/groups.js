@@ -58,6 +58,30 @@ function ruleList(group) {
 
 const actions = ({ name }) => [link(["assign", name], _("Add VMs"), { class: "button small", "aria-label": _("Add VMs to $0", name) }), link(["group-edit", name], _("Edit"), { class: "button small", "aria-label": _("Edit group $0", name) })];
 
+function demand(rule) {
+    const places = list([...rule.hosts, ...rule.sites.map(site => _("site $0", site))]), strength = firmly(rule.strength);
+    return {
+        together: _("affinity: on the same host ($0)", strength),
+        apart: rule.apart_by === "site" ? _("anti-affinity: in different sites ($0)", strength) : _("anti-affinity: on different hosts ($0)", strength),
+        "only-on": _("only on $0 ($1)", places, strength),
+        "not-on": _("not on $0 ($1)", places, strength),
+        prefer: _("prefer $0", places),
+    }[rule.kind];
+}
+
+function ruleState({ state, violation }) {
+    const [tone, word] = { holds: ["good", _("holds")], unmet: ["warn", _("not met")], violated: ["bad", _("violated")], pending: ["warn", _("migrating")], disabled: ["off", _("disabled")] }[state];
+    return [badge(tone, word), violation && el("div", { class: "soft" }, violation)];
+}
+
+/* An older hactld lists none. */
+function placementCard(placements = []) {
+    return placements.length > 0 && card(_("Placement rules"), table([
+        [_("Rule"), rule => rule.of_group ? groupLink(rule.name) : rule.name], [_("Placement"), demand],
+        [_("VMs"), rule => dotted([...rule.vms, ...rule.groups.map(name => _("Group $0", name))])], [_("State"), ruleState],
+    ], placements, rule => [rule.of_group, rule.kind, rule.name].join(" ")), terminal(["rule", "list"]));
+}
+
 function all(model) {
     const sorted = model.status.groups.slice().sort((a, b) => a.tier - b.tier || (a.name < b.name ? -1 : 1));
     return [
@@ -65,6 +89,7 @@ function all(model) {
         el("section", { class: "card" }, table([
             [_("Group"), group => groupLink(group.name)], [_("Tier"), group => String(group.tier), "tight"], [_("VMs"), group => state(membersOf(model, group)), "tight"], [_("Rules"), ruleList], may("admin") && [_("Actions"), actions, "actions"],
         ], sorted, group => group.name, _("There are no groups yet.")), readOnly()), terminal(["group", "list"]),
+        placementCard(model.status.rules),
     ];
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hactl __complete verbs|options VERB|nodes|vms|groups|pools|group-keys|problems|settings [NAME]: words, one a line, for
+/* hactl __complete verbs|options VERB|nodes|vms|groups|rules|pools|group-keys|problems|settings [NAME]: words, one a line, for
  * packaging/completion/hactl. */
 #include "agent/commands/cmd.h"
 
@@ -51,6 +51,15 @@ static CliExit print_groups(GError **error)
     return result ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
 }
 
+static CliExit print_rules(GError **error)
+{
+    g_autoptr(WireResult) result = cli_client_view_now("completion", error);
+    for (gsize i = 0; result && i < result->view->n_rules; i++)
+        if (!result->view->rules[i]->of_group)
+            printf("%s\n", result->view->rules[i]->rule->name);
+    return result ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
+}
+
 static CliExit print_pools(GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view_now("completion", error);
@@ -97,6 +106,8 @@ static CliExit cmd_complete(CliRun *run, GError **error)
         return print_names(g_str_equal(what, "nodes"), error);
     if (g_str_equal(what, "groups"))
         return print_groups(error);
+    if (g_str_equal(what, "rules"))
+        return print_rules(error);
     if (g_str_equal(what, "pools"))
         return print_pools(error);
     if (g_str_equal(what, "group-keys"))
@@ -106,7 +117,7 @@ static CliExit cmd_complete(CliRun *run, GError **error)
     if (g_str_equal(what, "settings"))
         return print_settings(run->options.args[1]);
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-        "__complete: %s: not one of verbs, options, nodes, vms, groups, pools, group-keys, problems, settings; see "
+        "__complete: %s: not one of verbs, options, nodes, vms, groups, rules, pools, group-keys, problems, settings; see "
         "packaging/completion/hactl",
         what);
     return CLI_EXIT_USAGE;

@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/history/ha_note_query.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/settings/ha_hardware.h"
 
@@ -158,6 +159,7 @@ void ha_write(HaCore *core, GPtrArray *effects, GPtrArray *changes, gboolean che
     HaEffect *effect = ha_emit(core, effects, HA_EFFECT_CHANGE, HA_WRITE_TIMEOUT_MS);
     ha_mover_mark(core->view, changes);
     ha_discovery_follow(core->view, changes);
+    ha_rules_follow(core->view->config, changes);
     effect->changes = changes;
     effect->check_pins = check_pins;
     core->write_id = effect->id;

@@ -134,6 +134,8 @@ typedef enum {
     HA_REQUEST_CONFIG_SET,      /* setting, value, force, by (ha_setting_request.h) */
     HA_REQUEST_CONFIG_UNSET,    /* setting, force, by */
     HA_REQUEST_JOB_CANCELED,    /* node, vm (nullable), why: which job, and by whom: only recorded as an event */
+    HA_REQUEST_RULE_SET,        /* placement, creating, migrates, strict, by (ha_placement_request.h) */
+    HA_REQUEST_RULE_REMOVE,     /* placement: only its name counts; by */
     HA_REQUESTS
 } HaRequestKind;
 
@@ -167,6 +169,8 @@ typedef struct {
     HaUpdate *update; /* nullable: UPDATE: what is wanted; left: of which hosts, none: all */
     HaPoolSpec *pool; /* nullable */
     char *setting, *value; /* nullable: CONFIG_SET, CONFIG_UNSET */
+    HaPlacement *placement; /* nullable */
+    gboolean migrates;      /* RULE_SET: running VMs that violate the rule may be migrated */
 } HaRequest;
 
 #define HA_REQUEST_IMAGES_MAX 256u

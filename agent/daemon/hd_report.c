@@ -22,6 +22,7 @@ void hd_report_now(HdDaemon *daemon)
     report->history = TRUE;
     report->knows_start_s = TRUE;
     report->knows_failback = TRUE;
+    report->knows_rules = TRUE;
     report->knows_config = TRUE;
     report->knows_suspend = TRUE;
     HD_PARTS_CALL(daemon, fill_report, report);

@@ -103,6 +103,8 @@ static const char *name(Reader *reader, const char *what, const MfNode *value, g
         return text;
     if (check == ha_site_name_valid)
         WRONG(reader, value, "%s is \"%s\", which is not a valid site name; use " HA_SITE_NAME_FORM, what, text);
+    else if (check == ha_vm_name_check)
+        WRONG(reader, value, "%s is \"%s\", which is not a valid VM name; run 'hactl vm list' to see the names", what, text);
     else if (check == ha_probe_check)
         WRONG(reader, value, "%s is \"%s\"; expected agent, panic, tcp:PORT or http:PORT/PATH", what, text);
     else
@@ -295,6 +297,26 @@ static void take_group(Reader *reader, const char *section, const MfNode *key, c
     if (group->ready != HA_READY_TCP && group->ready_port != 0)
         WRONG(reader, key, "%s: ready_port is set, but ready is %s; set \"ready: tcp\", or remove ready_port", what,
             ha_ready_word(group->ready));
+}
+
+static void take_rule_entry(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer rule)
+{
+    take_field_of(reader, what, ha_placement_fields, key, value, rule);
+}
+
+static void take_rule(Reader *reader, const char *section, const MfNode *key, const MfNode *value, gpointer data)
+{
+    GPtrArray *rules = reader->text->manifest->rules;
+    g_autofree char *what = g_strconcat("rule ", key->text, NULL);
+    guint before = reader->problems->n;
+    if (!check_name(reader, section, key) || !note_place(reader, section, key, rules->len, HA_PLACEMENTS_MAX))
+        return;
+    HaPlacement *rule = ha_placement_new(key->text, HA_PLACEMENT_KINDS);
+    g_ptr_array_add(rules, rule);
+    take_map(reader, what, value, take_rule_entry, rule);
+    g_autofree char *flaw = reader->problems->n == before ? ha_placement_flaw(rule) : NULL;
+    if (flaw)
+        WRONG(reader, key, "%s: %s", what, flaw);
 }
 
 static void take_grading_entry(
@@ -494,7 +516,7 @@ static void take_revision(Reader *reader, const MfNode *value)
 
 static void take_section(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
 {
-    static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "hosts", "pools", "vms", NULL};
+    static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "hosts", "pools", "vms", "rules", NULL};
     static const HaField version_field = {
         "version", .size = sizeof(guint32), .type = HA_FIELD_NUMBER, .min = MF_VERSION, .max = MF_VERSION};
     guint32 *version = data;
@@ -507,6 +529,8 @@ static void take_section(Reader *reader, const char *what, const MfNode *key, co
         take_map(reader, key->text, value, take_policy, NULL);
     else if (strcmp(key->text, "groups") == 0)
         take_map(reader, key->text, value, take_group, NULL);
+    else if (strcmp(key->text, "rules") == 0)
+        take_map(reader, key->text, value, take_rule, NULL);
     else if (strcmp(key->text, "health") == 0)
         take_map(reader, key->text, value, take_grading, NULL);
     else if (strcmp(key->text, "networks") == 0)

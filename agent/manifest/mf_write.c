@@ -115,6 +115,19 @@ static void put_groups(Writer *writer, const GPtrArray *groups)
     end_map(writer);
 }
 
+static void put_rules(Writer *writer, const GPtrArray *rules)
+{
+    put_text(writer, "rules");
+    begin_map(writer);
+    for (guint i = 0; i < rules->len; i++) {
+        const HaPlacement *rule = rules->pdata[i];
+        g_autoptr(HaPlacement) defaults = ha_placement_new(rule->name, HA_PLACEMENT_KINDS);
+        put_text(writer, rule->name);
+        put_fields(writer, ha_placement_fields, rule, defaults);
+    }
+    end_map(writer);
+}
+
 static void put_health(Writer *writer, const GPtrArray *gradings)
 {
     put_text(writer, "health");
@@ -231,6 +244,8 @@ char *mf_write(const HaManifest *manifest, const char *dir)
         put_pools(&writer, manifest->pools);
     if (manifest->vms->len)
         put_vms(&writer, manifest->vms, dir);
+    if (manifest->rules->len)
+        put_rules(&writer, manifest->rules);
     end_map(&writer);
     yaml_document_end_event_initialize(&event, TRUE);
     emit(&writer, &event);

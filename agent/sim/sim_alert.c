@@ -7,6 +7,7 @@
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_schedule.h"
 
 #define SENSOR "bmc"
@@ -83,6 +84,16 @@ static void plan_one(Sim *sim, GRand *rand, gint64 at_ms)
         sim_at(sim, at_ms + g_rand_int_range(rand, 100, 90000), on_ack)->node = node;
 }
 
+/* hactl would refuse to give such a group an alert policy of its own. */
+static gboolean is_bound_to_others(const Sim *sim, const SimGroup *group)
+{
+    for (guint i = 0; i < sim->n_vms; i++)
+        for (guint j = 0; sim->vms[i].group == group && j < sim->n_vms; j++)
+            if (sim->vms[j].group != group && sim_named_bound(&sim->vms[i], &sim->vms[j]))
+                return TRUE;
+    return FALSE;
+}
+
 void sim_alert_plan(Sim *sim, gint64 until_ms)
 {
     GRand *rand = g_rand_new_with_seed((guint32)sim->seed * 2654435761u + 17);
@@ -93,7 +104,7 @@ void sim_alert_plan(Sim *sim, gint64 until_ms)
             plan_one(sim, rand, at_ms + g_rand_int_range(rand, 0, 1500));
     }
     for (guint i = 0; warns && i < sim->groups->len; i++)
-        if (g_rand_int_range(rand, 0, 3) == 0)
+        if (g_rand_int_range(rand, 0, 3) == 0 && !is_bound_to_others(sim, sim->groups->pdata[i]))
             ((SimGroup *)sim->groups->pdata[i])->policy->alert = HA_ALERT_REPORT;
     g_rand_free(rand);
 }

@@ -74,16 +74,14 @@ static gboolean is_cut_off(const Sim *sim, const SimVm *vm)
  * its VMs goes the others follow, by Pacemaker's own doing. */
 typedef struct {
     guint n;
-    const SimGroup *group;
+    gconstpointer bond;
     gboolean one_body;
 } Tally;
 
 static void count(Tally *tally, const SimVm *vm)
 {
-    const HaGroup *policy = vm->group->policy;
-    gboolean bound = policy->affinity == HA_AFFINITY_TOGETHER && policy->affinity_strength == HA_RULE_HARD;
-    tally->one_body = bound && (!tally->n || (tally->one_body && tally->group == vm->group));
-    tally->group = vm->group;
+    tally->one_body = vm->bond && (!tally->n || (tally->one_body && tally->bond == vm->bond));
+    tally->bond = vm->bond;
     tally->n++;
 }
 

@@ -15,6 +15,7 @@
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_progress.h"
@@ -156,6 +157,7 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
     for (guint i = 0; i < sim->groups->len; i++)
         g_ptr_array_add(config->groups, group_picture(sim, sim->groups->pdata[i]));
     sim_shutdown_picture(sim, config);
+    sim_named_picture(sim, config);
     ha_config_sort(config);
     return config;
 }
@@ -363,7 +365,7 @@ static void apply(Sim *sim, const HaChange *change)
         break;
     case HA_CHANGE_PROPERTY_SET:
     case HA_CHANGE_PROPERTY_DROP:
-        if (!sim_shutdown_set(sim, change))
+        if (!sim_shutdown_set(sim, change) && !sim_named_set(sim, change))
             set_property(sim, change);
         break;
     case HA_CHANGE_VM_DEFINE:

@@ -9,7 +9,7 @@
 struct SimColoc {
     const Sim *sim;
     guint eligible;
-    GPtrArray *with, *followers; /* GArray of guint, for each VM */
+    GPtrArray *with, *followers; /* GArray of SimPair, for each VM */
     gboolean *merging;           /* breaks circles */
 };
 
@@ -25,19 +25,29 @@ gint sim_coloc_add(gint a, gint b)
 /* ---- who is with whom ---- */
 
 /* By priority, then by name. */
-static gint compare(gconstpointer a, gconstpointer b, gpointer data)
+static gint compare(const Sim *sim, guint a, guint b)
 {
-    const Sim *sim = data;
-    const SimVm *one = &sim->vms[*(const guint *)a], *other = &sim->vms[*(const guint *)b];
+    const SimVm *one = &sim->vms[a], *other = &sim->vms[b];
     if (one->group->priority != other->group->priority)
         return one->group->priority > other->group->priority ? -1 : 1;
     return strcmp(one->name, other->name);
 }
 
-static void put(SimColoc *coloc, guint dependent, guint primary)
+static gint by_primary(gconstpointer a, gconstpointer b, gpointer sim)
 {
-    g_array_append_val(coloc->with->pdata[dependent], primary);
-    g_array_append_val(coloc->followers->pdata[primary], dependent);
+    return compare(sim, ((const SimPair *)a)->with, ((const SimPair *)b)->with);
+}
+
+static gint by_dependent(gconstpointer a, gconstpointer b, gpointer sim)
+{
+    return compare(sim, ((const SimPair *)a)->vm, ((const SimPair *)b)->vm);
+}
+
+/* Among equals, the later constraint comes first. */
+static void put(SimColoc *coloc, SimPair pair)
+{
+    g_array_prepend_val(coloc->with->pdata[pair.vm], pair);
+    g_array_prepend_val(coloc->followers->pdata[pair.with], pair);
 }
 
 static void put_group(SimColoc *coloc, const SimGroup *group)
@@ -49,7 +59,7 @@ static void put_group(SimColoc *coloc, const SimGroup *group)
         guint first = group->pair > 0 && before->len ? before->len - 1 : 0;
         first = group->block ? before->len - before->len % group->block : first;
         for (guint j = first; j < before->len; j++)
-            put(coloc, i, g_array_index(before, guint, j));
+            put(coloc, (SimPair){i, g_array_index(before, guint, j), group->pair, group->block > 0, !group->aloof});
         g_array_append_val(before, i);
     }
 }
@@ -63,14 +73,16 @@ SimColoc *sim_coloc_new(const Sim *sim, guint eligible)
     coloc->followers = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     coloc->merging = g_new0(gboolean, sim->n_vms + 1);
     for (guint i = 0; i < sim->n_vms; i++) {
-        g_ptr_array_add(coloc->with, g_array_new(FALSE, FALSE, sizeof(guint)));
-        g_ptr_array_add(coloc->followers, g_array_new(FALSE, FALSE, sizeof(guint)));
+        g_ptr_array_add(coloc->with, g_array_new(FALSE, FALSE, sizeof(SimPair)));
+        g_ptr_array_add(coloc->followers, g_array_new(FALSE, FALSE, sizeof(SimPair)));
     }
     for (guint i = 0; i < sim->groups->len; i++)
         put_group(coloc, sim->groups->pdata[i]);
+    for (guint i = 0; i < sim->pairs->len; i++)
+        put(coloc, g_array_index(sim->pairs, SimPair, i));
     for (guint i = 0; i < sim->n_vms; i++) {
-        g_array_sort_with_data(coloc->with->pdata[i], compare, (gpointer)sim);
-        g_array_sort_with_data(coloc->followers->pdata[i], compare, (gpointer)sim);
+        g_array_sort_with_data(coloc->with->pdata[i], by_primary, (gpointer)sim);
+        g_array_sort_with_data(coloc->followers->pdata[i], by_dependent, (gpointer)sim);
     }
     return coloc;
 }
@@ -90,17 +102,11 @@ const GArray *sim_coloc_with(const SimColoc *coloc, guint vm)
 
 /* ---- once the other is assigned ---- */
 
-/* The score of the colocations in which @dependent is with another VM. */
-static gint pair_of(const SimColoc *coloc, guint dependent)
-{
-    return coloc->sim->vms[dependent].group->pair;
-}
-
-/* Are two nodes one place for the colocations of @vm? */
-static gboolean is_one_place(const SimColoc *coloc, guint vm, guint a, guint b)
+/* Are two nodes one place for this colocation? */
+static gboolean is_one_place(const SimColoc *coloc, const SimPair *pair, guint a, guint b)
 {
     const Sim *sim = coloc->sim;
-    return sim->vms[vm].group->block ? g_strcmp0(sim->nodes[a].site, sim->nodes[b].site) == 0 : a == b;
+    return pair->by_site ? g_strcmp0(sim->nodes[a].site, sim->nodes[b].site) == 0 : a == b;
 }
 
 static gboolean any_available(const SimColoc *coloc, const gint *scores)
@@ -112,9 +118,10 @@ static gboolean any_available(const SimColoc *coloc, const gint *scores)
 }
 
 /* One that leaves no node at all is passed over, unless it is absolute. */
-void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint node)
+void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, const SimPair *with, guint node)
 {
-    gint pair = pair_of(coloc, vm);
+    guint vm = with->vm;
+    gint pair = with->score;
     SimScores work;
     if (node == SIM_NOBODY && pair < 0)
         return;
@@ -122,7 +129,7 @@ void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint 
     for (guint i = 0; i < coloc->sim->n_nodes; i++) {
         if (node == SIM_NOBODY)
             work[i] = sim_coloc_add(-pair, work[i]);
-        else if (is_one_place(coloc, vm, i, node))
+        else if (is_one_place(coloc, with, i, node))
             work[i] = sim_coloc_add(pair, work[i]);
     }
     if (ABS(pair) >= SIM_INFINITY || any_available(coloc, work))
@@ -131,12 +138,12 @@ void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint 
 
 /* ---- before ---- */
 
-/* A wish of @other's for a node, as far as the rule lets it count. */
-static gint share(const SimColoc *coloc, guint other, const gint *scores, guint node, gfloat factor)
+/* Another VM's wish for a node, as far as the rule lets it count. */
+static gint share(const SimColoc *coloc, const SimPair *pair, const gint *scores, guint node, gfloat factor)
 {
     gint score = -SIM_INFINITY;
     for (guint i = 0; i < coloc->sim->n_nodes; i++)
-        if ((coloc->eligible & (1u << i)) && is_one_place(coloc, other, i, node))
+        if ((coloc->eligible & (1u << i)) && is_one_place(coloc, pair, i, node))
             score = MAX(score, scores[i]);
     if (factor < 0 && score < 0) /* dislike of what the other dislikes is no liking */
         return 0;
@@ -153,36 +160,31 @@ typedef struct {
     const GPtrArray *next; /* whom the chain is followed to: coloc->with or ->followers */
 } Chain;
 
-/* Does @vm ask those that follow it? */
-static gboolean asks(const Chain *chain, guint vm)
+/* Does the chain go on over @pair? A running VM may not ask those that follow it. */
+static gboolean asks(const Chain *chain, const SimPair *pair)
 {
-    const SimColoc *coloc = chain->coloc;
-    const SimVm *self = &coloc->sim->vms[vm];
-    return chain->next == coloc->with || !self->group->aloof || sim_schedule_active_on(coloc->sim, self) == SIM_NOBODY;
+    const Sim *sim = chain->coloc->sim;
+    return chain->next == chain->coloc->with || pair->influence ||
+           sim_schedule_active_on(sim, &sim->vms[pair->with]) == SIM_NOBODY;
 }
 
-/* How much of the wishes of @other, the next in the chain, counts for @vm. */
-static gfloat factor_of(const Chain *chain, guint vm, guint other)
-{
-    return (gfloat)pair_of(chain->coloc, chain->next == chain->coloc->with ? vm : other) / (gfloat)SIM_INFINITY;
-}
-
-/* @work: the scores so far; @other's wishes are added, and those of the VMs further on in the chain. */
-static void add_wishes(const Chain *chain, guint other, gfloat factor, gint *work)
+/* @work: the scores so far; the wishes of the VM at the far end of @pair are added, and those further on in the chain.
+ * @sign: of the colocations before it. */
+static void add_wishes(const Chain *chain, const SimPair *pair, gfloat sign, gint *work)
 {
     const SimColoc *coloc = chain->coloc;
+    guint other = chain->next == coloc->with ? pair->with : pair->vm;
+    gfloat factor = sign * ((gfloat)pair->score / (gfloat)SIM_INFINITY);
     SimScores sum;
-    if (coloc->merging[other])
+    if (coloc->merging[other] || !asks(chain, pair))
         return;
     coloc->merging[other] = TRUE;
     for (guint i = 0; i < coloc->sim->n_nodes; i++)
-        sum[i] = sim_coloc_add(share(coloc, other, chain->scores[other], i, factor), work[i]);
+        sum[i] = sim_coloc_add(share(coloc, pair, chain->scores[other], i, factor), work[i]);
     if (any_available(coloc, sum)) {
         const GArray *further = chain->next->pdata[other];
-        for (guint i = 0; asks(chain, other) && i < further->len; i++) {
-            guint next = g_array_index(further, guint, i);
-            add_wishes(chain, next, (factor < 0 ? -1.0f : 1.0f) * factor_of(chain, other, next), sum);
-        }
+        for (guint i = 0; i < further->len; i++)
+            add_wishes(chain, &g_array_index(further, SimPair, i), factor < 0 ? -1.0f : 1.0f, sum);
         memcpy(work, sum, coloc->sim->n_nodes * sizeof *work);
     }
     coloc->merging[other] = FALSE;
@@ -190,9 +192,9 @@ static void add_wishes(const Chain *chain, guint other, gfloat factor, gint *wor
 
 static void add_all(const Chain *chain, guint vm, gint *work)
 {
-    const GArray *others = chain->next->pdata[vm];
-    for (guint i = 0; asks(chain, vm) && i < others->len; i++)
-        add_wishes(chain, g_array_index(others, guint, i), factor_of(chain, vm, g_array_index(others, guint, i)), work);
+    const GArray *pairs = chain->next->pdata[vm];
+    for (guint i = 0; i < pairs->len; i++)
+        add_wishes(chain, &g_array_index(pairs, SimPair, i), 1.0f, work);
 }
 
 void sim_coloc_foresee(const SimColoc *coloc, const SimScores *scores, guint vm, gint *ret_scores)

@@ -21,13 +21,13 @@ SimColoc *sim_coloc_new(const Sim *sim, guint eligible);
 void sim_coloc_free(SimColoc *coloc);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(SimColoc, sim_coloc_free)
 
-/** sim_coloc_with - the VMs that have to be assigned before @vm. Returns: guint, in Pacemaker's order. Borrowed. */
+/** sim_coloc_with - the colocations with VMs that have to be assigned before @vm. Returns: SimPair, in Pacemaker's order. Borrowed. */
 const GArray *sim_coloc_with(const SimColoc *coloc, guint vm);
 
 /** sim_coloc_foresee - @scores[vm] with what those it is with would like: what the order of assignment stands on. */
 void sim_coloc_foresee(const SimColoc *coloc, const SimScores *scores, guint vm, gint *ret_scores);
-/** sim_coloc_follow - @primary, one of sim_coloc_with(), was assigned to @node (SIM_NOBODY: nowhere). */
-void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint node);
+/** sim_coloc_follow - the primary of @with, one of sim_coloc_with(), was assigned to @node (SIM_NOBODY: nowhere). */
+void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, const SimPair *with, guint node);
 /** sim_coloc_lead - what those that will follow @vm would like. */
 void sim_coloc_lead(const SimColoc *coloc, SimScores *scores, guint vm);
 

@@ -80,20 +80,23 @@ void sim_dry_run_ask(Sim *sim, guint node, const HaRequest *request)
     g_ptr_array_add(sim->truth->asked, asked);
 }
 
-/* A step answers requests before it looks at the moves. If it has then found a failed migration, the core is no longer
- * in the state in which it refused. */
-static gboolean failure_follows(const Sim *sim, const HaCore *core)
+/* A step answers requests before it looks at moves and failovers. If it has then found a failed migration, or the end
+ * of a failover, the core is no longer in the state in which it refused. */
+static gboolean note_follows(const Sim *sim, const HaCore *core, HaNoteKind kind)
 {
     const GPtrArray *notes = ha_memory_notes(core->memory);
-    const HaNote *newest = notes->len ? notes->pdata[notes->len - 1] : NULL;
-    return newest && newest->kind == HA_NOTE_MOVE_FAILED && newest->id > sim->truth->last_note;
+    for (guint i = notes->len; i-- > 0 && ((const HaNote *)notes->pdata[i])->id > sim->truth->last_note;)
+        if (((const HaNote *)notes->pdata[i])->kind == kind)
+            return TRUE;
+    return FALSE;
 }
 
 /* A request may wait for its turn while the cluster changes. A refusal changes nothing, so the dry run is repeated. */
 static void judge(Sim *sim, const HaCore *core, const Asked *asked, const char *refusal)
 {
     const char *command = ha_request_row(asked->request->kind)->command;
-    gboolean changed = balances(asked->request->kind) && failure_follows(sim, core);
+    gboolean changed = (balances(asked->request->kind) && note_follows(sim, core, HA_NOTE_MOVE_FAILED)) ||
+                       note_follows(sim, core, HA_NOTE_FAILOVER_DONE);
     if (refusal && !changed && dry_run(core, asked->request) == VERDICT_ACCEPTED)
         sim_fail(sim, SIM_UNTRUE, "the dry run of 'hactl %s' shows no obstacle, but the request is refused: %s",
             command, refusal);

@@ -9,6 +9,7 @@
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_rules.h"
 
 #define NOTICED_MS 15000 /* a leader may not know what happened since, and may have missed a shorter outage */
@@ -58,7 +59,8 @@ static gboolean is_preferred(const Sim *sim, const SimVm *vm, guint node)
 {
     const char *site = sim->nodes[node].site;
 
-    return (vm->group->prefer & (1U << node)) || (site && ha_strings_find(vm->group->policy->prefer_site, site));
+    return sim_named_prefers(sim, vm, node) || (vm->group->prefer & (1U << node)) ||
+           (site && ha_strings_find(vm->group->policy->prefer_site, site));
 }
 
 static gboolean is_quiet(const Sim *sim, guint node)
@@ -68,13 +70,29 @@ static gboolean is_quiet(const Sim *sim, guint node)
     return sim->quiet && ha_quiet_parse(sim->quiet, &quiet) && ha_quiet_now(&quiet, sim_clock_unix_s(sim, node));
 }
 
+/* Returns: the VM whose failback takes @vm along to @to: of those that it is bound to, the one that is due first. */
+static const SimVm *cause_of(const Sim *sim, const SimVm *vm, guint to)
+{
+    const SimVm *cause = NULL;
+
+    for (guint i = 0; i < sim->n_vms; i++) {
+        const SimVm *other = &sim->vms[i];
+        const HaGroup *policy = other->group->policy;
+        if (sim_named_bound(vm, other) && policy->failback == HA_FAILBACK_YES && is_preferred(sim, other, to) &&
+            (!cause || policy->failback_delay_s < cause->group->policy->failback_delay_s))
+            cause = other;
+    }
+    return cause ? cause : vm;
+}
+
 static void check(Sim *sim, guint leader, const SimVm *vm, guint to, HaMoveMode mode)
 {
-    const HaGroup *policy = vm->group->policy;
+    const SimVm *cause = cause_of(sim, vm, to);
+    const HaGroup *policy = cause->group->policy;
     guint at = sim_host_where(sim, (guint)(vm - sim->vms));
     gint64 fit_ms = sim->now_ms - sim->nodes[to].fit_ms;
 
-    if (mode != HA_MOVE_LIVE || policy->failback != HA_FAILBACK_YES || !is_preferred(sim, vm, to))
+    if (mode != HA_MOVE_LIVE || policy->failback != HA_FAILBACK_YES || !is_preferred(sim, cause, to))
         sim_fail(sim, SIM_UNEXPLAINED, "%s fails back to %s, which its group does not ask for", vm->name,
             sim_node_name(sim, to));
     else if (fit_ms + DRIFT_MS < policy->failback_delay_s * (gint64)1000)
@@ -98,8 +116,8 @@ gboolean sim_failback_pin(Sim *sim, guint leader, const HaChange *change)
     gboolean fails_back = ha_failback_moves(&move);
     if (fails_back)
         check(sim, leader, vm, to, change->mode);
-    gboolean asked = move.pin_reason == HA_REASON_ADMIN && !sim_law_is_adopted(change->value) &&
-                     !ha_move_kept_is_retry_hold(&move);
+    gboolean asked =
+        move.pin_reason == HA_REASON_ADMIN && !sim_law_is_adopted(change->value) && !ha_move_kept_is_retry_hold(&move);
     vm->chosen_by_admin = asked && vm->group->policy->failback == HA_FAILBACK_YES ? 1U << to : 0;
     vm->boots_then = vm->boots;
     g_free(move.pin_by);
@@ -132,13 +150,18 @@ guint sim_failback_targets(const Sim *sim, const SimVm *vm, guint at)
     guint targets = 0;
 
     if (policy->failback != HA_FAILBACK_YES || is_preferred(sim, vm, at) || cluster_waits(sim) ||
-        (together && policy->affinity_strength == HA_RULE_SOFT))
+        (together && policy->affinity_strength == HA_RULE_SOFT) || sim_named_has_soft(sim, vm))
         return 0;
     for (guint i = 0; i < sim->n_nodes; i++)
         targets |= is_preferred(sim, vm, i) && is_allowed(policy, sim_node_name(sim, i)) ? 1U << i : 0;
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *other = &sim->vms[i];
-        if (other->group == vm->group && (other == vm || together) && is_held(sim, other))
+        gboolean follows = other == vm || sim_named_bound(vm, other);
+        if (follows && is_held(sim, other))
+            return 0;
+        if (follows && other->group != vm->group) /* its own rules decide, too */
+            return 0;
+        if (follows && other != vm && other->sticky)
             return 0;
         if (other->group == vm->group && policy->affinity == HA_AFFINITY_APART && sim_host_where(sim, i) != SIM_NOBODY)
             targets &= ~(1U << sim_host_where(sim, i));

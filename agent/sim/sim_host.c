@@ -499,7 +499,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
     report->seq = seq;
     report->version = g_strdup("sim");
     report->knows_start_s = TRUE;
-    report->knows_failback = !sim->nodes[node].older;
+    report->knows_failback = report->knows_rules = !sim->nodes[node].older;
     report->knows_config = TRUE;
     report->knows_suspend = TRUE;
     report->cores = host->cores;

@@ -9,24 +9,12 @@
 #include "agent/sim/sim_failback.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_order.h"
 #include "agent/sim/sim_override.h"
 #include "agent/sim/sim_rules.h"
 
 #define HEARD_MS 5000 /* of a stranger's migration hactl has heard by then */
-
-static gboolean names(const GPtrArray *nodes, const char *node)
-{
-    for (guint i = 0; i < nodes->len; i++)
-        if (g_strcmp0(nodes->pdata[i], node) == 0)
-            return TRUE;
-    return FALSE;
-}
-
-static gboolean is_hard(const HaGroup *policy, HaAffinity affinity)
-{
-    return policy->affinity == affinity && policy->affinity_strength == HA_RULE_HARD;
-}
 
 /* Its guest shuts down, so that it can start there. */
 static guint restart_target(const Sim *sim, const SimVm *vm)
@@ -60,36 +48,33 @@ static guint heading(const Sim *sim, const SimVm *vm)
 
 static void check_kin(Sim *sim, const SimVm *vm, const SimVm *other, guint to)
 {
-    const HaGroup *policy = vm->group->policy;
-    guint at = heading(sim, other);
-    if (other == vm || other->group != vm->group || at == SIM_NOBODY)
+    SimApart apart = sim_named_apart(sim, vm, other);
+    guint at = apart || sim_named_bound(vm, other) ? heading(sim, other) : SIM_NOBODY;
+    if (other == vm || at == SIM_NOBODY)
         return;
     if (vm->overrides || (other->overrides && other->pin != SIM_NOBODY && other->pin_decided_ms >= vm->pin_decided_ms))
         return; /* the second: it is the other one, in the same write, that violates the rule */
     if (other->pin == SIM_NOBODY && other->migration_ms > vm->pin_decided_ms)
         return; /* Pacemaker moved it by itself while the write was on its way */
-    if (is_hard(policy, HA_AFFINITY_APART) && at == to)
-        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, where %s of %s is, which is hard apart", vm->name,
-            sim_node_name(sim, to), other->name, policy->name);
+    if (apart && at == to)
+        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, where %s is, which is hard apart", vm->name,
+            sim_node_name(sim, to), other->name);
     guint from = sim_schedule_active_on(sim, vm);
     gboolean enters = from != SIM_NOBODY && g_strcmp0(sim->nodes[from].site, sim->nodes[to].site) != 0;
-    if (is_hard(policy, HA_AFFINITY_APART) && policy->apart_by == HA_APART_BY_SITE && enters &&
-        g_strcmp0(sim->nodes[at].site, sim->nodes[to].site) == 0)
-        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, in the site of %s of %s, which is hard apart by site", vm->name,
-            sim_node_name(sim, to), other->name, policy->name);
+    if (apart == SIM_APART_SITES && enters && g_strcmp0(sim->nodes[at].site, sim->nodes[to].site) == 0)
+        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, in the site of %s, which is hard apart by site", vm->name,
+            sim_node_name(sim, to), other->name);
     gboolean follows = other->job && other->job_to == to; /* an admin's migration with virsh */
-    if (is_hard(policy, HA_AFFINITY_TOGETHER) && at != to && !follows)
-        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s without %s of %s, which is hard together", vm->name,
-            sim_node_name(sim, to), other->name, policy->name);
+    if (sim_named_bound(vm, other) && at != to && !follows)
+        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s without %s, which is hard together", vm->name,
+            sim_node_name(sim, to), other->name);
 }
 
 static void check_pin(Sim *sim, const SimVm *vm, guint to)
 {
-    const HaGroup *policy = vm->group->policy;
-    if (policy->only_on->len && policy->only_on_strength == HA_RULE_HARD &&
-        !names(policy->only_on, sim_node_name(sim, to)))
-        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, and %s is only on other nodes", vm->name,
-            sim_node_name(sim, to), policy->name);
+    if (!sim_named_allows(sim, vm, to))
+        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, and may run only on other nodes", vm->name,
+            sim_node_name(sim, to));
     for (guint i = 0; i < sim->n_vms; i++)
         check_kin(sim, vm, &sim->vms[i], to);
 }
@@ -188,6 +173,15 @@ static gboolean is_moot(const Sim *sim, const SimVm *vm)
     return vm->group->policy->evacuation != HA_EVACUATE_STOP && sim->nodes[vm->parked].state == HA_NODE_OFFLINE;
 }
 
+static gboolean has_hard_rule(const Sim *sim, const SimVm *vm)
+{
+    for (guint i = 0; i < sim->named->len; i++)
+        if (((const HaPlacement *)sim->named->pdata[i])->strength == HA_RULE_HARD &&
+            sim_named_applies(sim->named->pdata[i], vm))
+            return TRUE;
+    return sim_rules_hard(vm->group);
+}
+
 void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
 {
     for (guint i = 0; effect->kind == HA_EFFECT_CHANGE && i < effect->changes->len; i++) {
@@ -204,7 +198,7 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
         sim->vms[sim_find_vm(sim, change->vm)].overrides = FALSE;
         if (parsed.pin_reason == HA_REASON_DRAIN)
             sim_override_decide(sim, node, effect->changes, sim_find_vm(sim, change->vm));
-        gboolean repairs = sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
+        gboolean repairs = has_hard_rule(sim, &sim->vms[sim_find_vm(sim, change->vm)]) &&
                            g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0;
         if (!sim_failback_pin(sim, node, change) && parsed.pin_reason == HA_REASON_BALANCE && !repairs)
             check_balance(sim, node, effect->changes, &sim->vms[sim_find_vm(sim, change->vm)],
@@ -327,6 +321,7 @@ void sim_law_migrate(Sim *sim, guint index, guint from, guint to)
     const SimVm *vm = &sim->vms[index];
     gboolean asked = vm->pin == to, flees = !sim_schedule_eligible(sim, from) || sim_schedule_barred(sim, vm, from);
     gboolean banned = vm->group->only_on && vm->group->only_on_score == -SIM_INFINITY && !(vm->group->only_on & (1u << from));
+    banned |= sim_named_score(sim, vm, from) == -SIM_INFINITY;
     gboolean drawn = sim_life_location(vm, to) > sim_life_location(vm, from);
     if (!asked && !flees && !banned && !drawn && !sim_law_room_taken(sim, index, from))
         sim_fail(sim, SIM_UNEXPLAINED, "Pacemaker moves %s from %s to %s by itself, although it may stay",

@@ -5,6 +5,7 @@
 #include "agent/core/plan/ha_spare.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_named.h"
 
 #define KNOWN_MS (HA_FORECAST_STEP_S * 1000 + 60000)
 
@@ -55,14 +56,6 @@ static void check_memory(const After *after)
     }
 }
 
-static gboolean among(const GPtrArray *nodes, const char *node)
-{
-    for (guint i = 0; i < nodes->len; i++)
-        if (g_strcmp0(nodes->pdata[i], node) == 0)
-            return TRUE;
-    return FALSE;
-}
-
 static void check_rules(const After *after, guint index)
 {
     Sim *sim = after->sim;
@@ -72,11 +65,10 @@ static void check_rules(const After *after, guint index)
     if (policy->balance == HA_BALANCE_NEVER || policy->evacuation == HA_EVACUATE_NEVER || vm->host_device ||
         vm->local_disk)
         sim_fail(sim, SIM_RULE_BROKEN, "%s may not be moved, and would be for nodes to be off", vm->name);
-    if (policy->only_on->len && policy->only_on_strength == HA_RULE_HARD && !among(policy->only_on, to))
+    if (!sim_named_allows(sim, vm, after->at[index]))
         sim_fail(sim, SIM_RULE_BROKEN, "%s would be moved to %s, where its group may not be", vm->name, to);
     for (guint i = 0; i < sim->n_vms; i++)
-        if (i != index && sim->vms[i].group == vm->group && after->at[i] == after->at[index] &&
-            policy->affinity == HA_AFFINITY_APART && policy->affinity_strength == HA_RULE_HARD)
+        if (after->at[i] == after->at[index] && sim_named_apart(sim, vm, &sim->vms[i]))
             sim_fail(sim, SIM_RULE_BROKEN, "%s would be moved to %s, where %s is, which is hard apart", vm->name, to,
                 sim->vms[i].name);
 }

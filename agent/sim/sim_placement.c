@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_placement.h"
 
-#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_schedule.h"
@@ -59,13 +59,6 @@ static void suppose(Layout *layout, guint vm, guint to)
 
 /* ---- one VM and one target ---- */
 
-static gboolean has_hard(const SimVm *vm, HaAffinity affinity, guint despite)
-{
-    const HaGroup *policy = vm->group->policy;
-    return policy->affinity == affinity && policy->affinity_strength == HA_RULE_HARD &&
-           !(despite & SIM_DESPITE_AFFINITY);
-}
-
 static gboolean is_mobile(const Layout *layout, guint index, guint despite)
 {
     const SimVm *vm = &layout->sim->vms[index];
@@ -92,18 +85,16 @@ static gboolean is_allowed(const Layout *layout, guint index, guint to, guint de
 {
     const Sim *sim = layout->sim;
     const SimVm *vm = &sim->vms[index];
-    const HaGroup *policy = vm->group->policy;
     if (!(layout->open & (1U << to)) || sim_schedule_barred(sim, vm, to) || sim_pool_lost(sim, to, index))
         return FALSE;
     if ((vm->life.vetoed_to & (1U << to)) && !(despite & SIM_DESPITE_HOOKS))
         return FALSE;
-    if (policy->only_on->len && policy->only_on_strength == HA_RULE_HARD &&
-        !ha_strings_find(policy->only_on, sim_node_name(sim, to)))
+    if (!sim_named_allows(sim, vm, to))
         return FALSE;
-    for (guint i = 0; has_hard(vm, HA_AFFINITY_APART, despite) && i < sim->n_vms; i++) {
+    for (guint i = 0; !(despite & SIM_DESPITE_AFFINITY) && i < sim->n_vms; i++) {
         const SimVm *other = &sim->vms[i];
-        gboolean meets = layout->at[i] == to || other->pin == to || policy->apart_by == HA_APART_BY_SITE;
-        if (i != index && other->group == vm->group && meets)
+        SimApart apart = sim_named_apart(sim, vm, other);
+        if (apart && (layout->at[i] == to || other->pin == to || apart == SIM_APART_SITES))
             return FALSE;
     }
     return (despite & SIM_DESPITE_LOCATIONS) || suits_constraints(sim, vm, to, despite);
@@ -112,8 +103,8 @@ static gboolean is_allowed(const Layout *layout, guint index, guint to, guint de
 static gboolean moves_with(const Layout *layout, guint index, guint other, guint despite)
 {
     const SimVm *vms = layout->sim->vms;
-    return other == index || (vms[other].group == vms[index].group && layout->at[other] != SIM_NOBODY &&
-                                 has_hard(&vms[index], HA_AFFINITY_TOGETHER, despite));
+    return other == index || (sim_named_bound(&vms[index], &vms[other]) && layout->at[other] != SIM_NOBODY &&
+                                 !(despite & SIM_DESPITE_AFFINITY));
 }
 
 static gboolean can_move(const Layout *layout, guint index, guint to, guint despite)
@@ -126,6 +117,8 @@ static gboolean can_move(const Layout *layout, guint index, guint to, guint desp
         if (!moves_with(layout, index, i, despite) || layout->at[i] == to)
             continue;
         if (!is_mobile(layout, i, despite) || !is_allowed(layout, i, to, despite))
+            return FALSE;
+        if (sim->vms[i].group != sim->vms[index].group && sim->vms[i].group->policy->evacuation == HA_EVACUATE_NEVER)
             return FALSE;
         needed_mib += sim->vms[i].pin == to ? 0 : sim->vms[i].mem_mib;
     }
@@ -171,7 +164,7 @@ static gboolean may_make_room(const Layout *layout, guint index)
     const SimVm *vm = &layout->sim->vms[index];
     guint at = layout->at[index];
     return at != SIM_NOBODY && (layout->open & (1U << at)) && vm->group->policy->balance != HA_BALANCE_NEVER &&
-           !has_hard(vm, HA_AFFINITY_TOGETHER, SIM_DESPITE_NOTHING) && at == sim_host_where(layout->sim, index);
+           !vm->bond && at == sim_host_where(layout->sim, index);
 }
 
 static gboolean empties(const Layout *layout, guint node, guint despite, guint moves) /* NOLINT(misc-no-recursion) */

@@ -33,6 +33,7 @@ static const struct {
     [SIM_PLANT_LEASH] = {"leash", SIM_UNPROTECTED},
     [SIM_PLANT_STUBBORN] = {"stubborn", SIM_NO_PROGRESS},
     [SIM_PLANT_LAWLESS] = {"lawless", SIM_RULE_BROKEN},
+    [SIM_PLANT_UNRULY] = {"unruly", SIM_RULE_BROKEN},
     [SIM_PLANT_EVICT] = {"evict", SIM_RESTARTED},
     [SIM_PLANT_HEAVY] = {"heavy", SIM_UNEXPLAINED},
     [SIM_PLANT_ORDERLESS] = {"orderless", SIM_ORDER},

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_progress.h"
 
+#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_net.h"
 #include "agent/sim/sim_placement.h"
 #include "agent/sim/sim_status.h"
@@ -120,6 +122,19 @@ static gboolean mentions(const HaFinding *problem, const char *words)
     return strstr(problem->subject, words) || strstr(problem->text, words) || strstr(problem->remedy, words);
 }
 
+/* Of @vm, or of a VM that it is bound to. */
+static gboolean is_rule_of(const Sim *sim, const SimVm *vm, const char *name)
+{
+    const HaPlacement *rule = ha_sorted_find(sim->named, name);
+    for (guint i = 0; i < sim->n_vms; i++) {
+        const SimVm *other = &sim->vms[i];
+        if ((other == vm || sim_named_bound(vm, other)) &&
+            (rule ? sim_named_applies(rule, other) : g_str_equal(name, other->group->policy->name)))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* The obstacle of a VM may lie with another one: of its group, or one that would have to make room. */
 static gboolean is_named(const Sim *sim, const SimVm *vm, const SimWork *work, const char *words)
 {
@@ -127,8 +142,8 @@ static gboolean is_named(const Sim *sim, const SimVm *vm, const SimWork *work, c
     gboolean waits = FALSE, explained = words == NULL;
     for (guint i = 0; i < problems->len; i++) {
         const HaFinding *problem = problems->pdata[i];
-        waits |= mentions(problem, vm->name) ||
-                 (work->kind == SIM_WORK_REPAIR && g_str_equal(problem->subject, vm->group->policy->name));
+        waits |=
+            mentions(problem, vm->name) || (work->kind == SIM_WORK_REPAIR && is_rule_of(sim, vm, problem->subject));
         explained |= words && mentions(problem, words);
     }
     return waits && explained;
@@ -159,6 +174,15 @@ static void check_named(Sim *sim, guint vm, Watch *watch, gboolean waits)
 
 /* ---- looking ---- */
 
+/* Its migration runs, or that of a VM that it is bound to: hactl tries these in turn, and in either direction. */
+static gboolean awaits_job(const Sim *sim, const SimVm *vm)
+{
+    for (guint i = 0; vm->bond && i < sim->n_vms; i++)
+        if (sim->vms[i].job && sim_named_bound(vm, &sim->vms[i]))
+            return TRUE;
+    return vm->job != 0;
+}
+
 static void look_at(Sim *sim, guint vm, gboolean sound)
 {
     Watch *watch = &sim->progress->vms[vm];
@@ -172,7 +196,7 @@ static void look_at(Sim *sim, guint vm, gboolean sound)
     watch->work = work;
     gboolean possible = sound && sim_work_is_possible(sim, vm, &work, SIM_DESPITE_NOTHING);
     check_done(sim, vm, watch, possible);
-    check_named(sim, vm, watch, sound && !possible && !sim->vms[vm].job);
+    check_named(sim, vm, watch, sound && !possible && !awaits_job(sim, &sim->vms[vm]));
     held_ms(sim, &watch->mobile_ms,
         sound && sim_placement_can_move(sim, vm, sim_everybody(sim), SIM_DESPITE_HOOKS | SIM_DESPITE_AFFINITY));
 }

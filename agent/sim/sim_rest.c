@@ -7,6 +7,7 @@
 #include "agent/sim/sim_check.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_override.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_pool.h"
@@ -119,11 +120,9 @@ static void check_end(Sim *sim, guint node, HaDrainState state)
  * to say, and so is who makes room for it. */
 static gboolean may_stay_away(const Sim *sim, const SimVm *vm)
 {
-    const HaGroup *policy = vm->group->policy;
-    gboolean bound = policy->affinity == HA_AFFINITY_TOGETHER && policy->affinity_strength == HA_RULE_HARD;
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *other = &sim->vms[i];
-        if ((bound && other->group == vm->group && other->host_device) ||
+        if ((sim_named_bound(vm, other) && other->host_device) ||
             other->group->policy->evacuation == HA_EVACUATE_STOP)
             return TRUE;
     }

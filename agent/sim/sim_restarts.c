@@ -73,7 +73,8 @@ void sim_restarts_boot(Sim *sim, guint vm)
 void sim_restarts_look(Sim *sim)
 {
     guint leader = sim_daemon_leader(sim);
-    gboolean announced = ha_note_term(sim->truth->last_note) >= sim->term; /* the answer to the term's write may get lost */
+    gboolean announced =
+        ha_note_term(sim->truth->last_note) >= sim->term; /* the answer to the term's write may get lost */
     if (leader == SIM_NOBODY || g_strcmp0(sim->term_owner, sim_node_name(sim, leader)) != 0 || !announced)
         sim->truth->unled_ms = sim->now_ms;
     for (guint i = 0; sim->now_ms >= sim->truth->unled_ms + OVERDUE_MS && i < sim->n_vms; i++) {

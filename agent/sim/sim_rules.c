@@ -2,6 +2,7 @@
 #include "agent/sim/sim_rules.h"
 
 #include "agent/core/model/ha_site_rules.h"
+#include "agent/sim/sim_named.h"
 
 #define TIER_STEP 10u
 #define INFLUENCE_VMS_MAX 6
@@ -82,8 +83,8 @@ static void write_affinity(const Sim *sim, SimGroup *group, gint n_vms, gint fac
 static void write_group(const Sim *sim, SimGroup *group)
 {
     gint n_vms = 0, factor = sim->plant == SIM_PLANT_HEAVY ? HEAVY : 1;
-    for (guint i = 0; i < sim->n_vms; i++)
-        n_vms += sim->vms[i].group == group;
+    for (guint i = 0; i < sim->n_vms; i++) /* the affinity of sticky VMs is among the named rules' pairs */
+        n_vms += sim->vms[i].group == group && !sim->vms[i].sticky;
     group->priority =
         sim->plant == SIM_PLANT_TIERLESS ? 0 : (gint)((HA_TIER_MAX + 1 - group->policy->tier) * TIER_STEP);
     group->ordered = sim->plant != SIM_PLANT_ORDERLESS;
@@ -92,8 +93,9 @@ static void write_group(const Sim *sim, SimGroup *group)
 }
 
 /* The rules follow from the policies and from which groups have VMs. */
-static void write_all(Sim *sim)
+void sim_rules_write(Sim *sim)
 {
+    sim_named_write(sim);
     for (guint i = 0; i < sim->groups->len; i++)
         write_group(sim, sim->groups->pdata[i]);
 }
@@ -126,7 +128,7 @@ void sim_rules_set(Sim *sim, const HaGroup *policy)
     ha_group_free(group->policy);
     group->policy = ha_group_copy(policy);
     g_ptr_array_sort(sim->groups, compare);
-    write_all(sim);
+    sim_rules_write(sim);
 }
 
 void sim_rules_delete(Sim *sim, const char *name)
@@ -136,7 +138,7 @@ void sim_rules_delete(Sim *sim, const char *name)
     for (guint i = 0; i < sim->n_vms; i++)
         g_assert(sim->vms[i].group != group);
     g_ptr_array_remove(sim->groups, group);
-    write_all(sim);
+    sim_rules_write(sim);
 }
 
 void sim_rules_join(Sim *sim, guint vm, const char *name)
@@ -144,7 +146,7 @@ void sim_rules_join(Sim *sim, guint vm, const char *name)
     SimGroup *group = sim_rules_find(sim, name);
     g_assert(group);
     sim->vms[vm].group = group;
-    write_all(sim);
+    sim_rules_write(sim);
 }
 
 gboolean sim_rules_hard(const SimGroup *group)
@@ -160,10 +162,14 @@ void sim_rules_init(Sim *sim)
 {
     g_autoptr(HaGroup) policy = ha_group_new(HA_GROUP_DEFAULT);
     sim->groups = g_ptr_array_new_with_free_func((GDestroyNotify)group_free);
+    sim->named = ha_placement_list_new();
+    sim->pairs = g_array_new(FALSE, FALSE, sizeof(SimPair));
     sim_rules_set(sim, policy);
 }
 
 void sim_rules_clear(Sim *sim)
 {
+    g_array_unref(sim->pairs);
+    g_ptr_array_unref(sim->named);
     g_ptr_array_unref(sim->groups);
 }

@@ -14,6 +14,8 @@
 void sim_rules_init(Sim *sim);
 void sim_rules_clear(Sim *sim);
 
+/** sim_rules_write - tell Pacemaker the rules anew. All functions below do that. */
+void sim_rules_write(Sim *sim);
 /** sim_rules_set - @policy: copied; made, or changed in place. */
 void sim_rules_set(Sim *sim, const HaGroup *policy);
 /** sim_rules_find - Returns: borrowed; NULL when there is none, or @name is NULL. */

@@ -5,6 +5,7 @@
 #include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_coloc.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_rules.h"
 
 #define NEVER (-SIM_INFINITY)
@@ -91,7 +92,7 @@ static gint rule_score(const SimGroup *group, guint node, const SimNode *host)
 static gint score(const Pass *pass, guint index, guint node)
 {
     const SimVm *vm = &pass->sim->vms[index];
-    gint sum = rule_score(vm->group, node, &pass->sim->nodes[node]);
+    gint sum = sim_coloc_add(rule_score(vm->group, node, &pass->sim->nodes[node]), sim_named_score(pass->sim, vm, node));
     gint location = sim_life_location(vm, node);
     if (sum == NEVER || location == NEVER || (!pass->without_bars && sim_schedule_barred(pass->sim, vm, node)))
         return NEVER;
@@ -105,7 +106,8 @@ static gint score(const Pass *pass, guint index, guint node)
         current_node(pass->sim, vm) == node && failed_target(pass->sim, vm) == SIM_NOBODY; /* on one node alone */
     if (kept && vm->mark)
         return sticks ? SIM_INFINITY : sum + pass->health[node] + (pinned ? HA_MARK_SCORE : 0);
-    return sum + pass->health[node] + (sticks ? (gint)ha_rules_stickiness(vm->group->policy) : 0);
+    gint stickiness = vm->sticky ? HA_SCORE_STICKINESS_RULE : (gint)ha_rules_group_stickiness(vm->group->policy);
+    return sum + pass->health[node] + (sticks ? stickiness : 0);
 }
 
 static void read_nodes(Pass *pass)
@@ -210,9 +212,9 @@ static void assign(Pass *pass, guint index)
     if (pass->assigned[index])
         return;
     for (guint i = 0; i < with->len; i++) {
-        guint primary = g_array_index(with, guint, i);
-        assign(pass, primary);
-        sim_coloc_follow(pass->coloc, pass->scores, index, pass->nodes[primary]);
+        const SimPair *pair = &g_array_index(with, SimPair, i);
+        assign(pass, pair->with);
+        sim_coloc_follow(pass->coloc, pass->scores, pair, pass->nodes[pair->with]);
     }
     sim_coloc_lead(pass->coloc, pass->scores, index);
     guint node = choose(pass, index);

@@ -4,6 +4,7 @@
 #include "agent/sim/sim_failback.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_placement.h"
 
 #define URGENT (SIM_DESPITE_HOOKS | SIM_DESPITE_AFFINITY)
@@ -59,20 +60,21 @@ static guint despite_of(const SimNode *node, SimWorkKind kind)
 
 /* ---- hard rules ---- */
 
-/* Returns: bit mask: the hosts on which the VM would no longer break its group's rule; 0 if it breaks none. */
+/* Returns: bit mask: the hosts on which the VM would no longer break a hard rule; 0 if it breaks none. */
 static guint repairs(const Sim *sim, guint index, guint at)
 {
     const SimVm *vm = &sim->vms[index];
-    const HaGroup *policy = vm->group->policy;
-    guint others = 0;
-    if (policy->affinity == HA_AFFINITY_NONE || policy->affinity_strength != HA_RULE_HARD)
-        return 0;
-    for (guint i = 0; i < sim->n_vms; i++)
-        if (i != index && sim->vms[i].group == vm->group && sim_host_where(sim, i) != SIM_NOBODY)
-            others |= 1U << sim_host_where(sim, i);
-    if (policy->affinity == HA_AFFINITY_TOGETHER)
-        return others & ~(1U << at);
-    return others & (1U << at) ? ~others : 0;
+    guint apart = 0, together = 0;
+    for (guint i = 0; i < sim->n_vms; i++) {
+        const SimVm *other = &sim->vms[i];
+        gboolean bound = sim_named_bound(vm, other);
+        guint node = bound || sim_named_apart(sim, vm, other) ? sim_host_where(sim, i) : SIM_NOBODY;
+        if (node != SIM_NOBODY)
+            *(bound ? &together : &apart) |= 1U << node;
+    }
+    if (together & ~(1U << at))
+        return together & ~(1U << at);
+    return (apart & (1U << at)) || (sim->named->len && !sim_named_allows(sim, vm, at)) ? ~apart : 0;
 }
 
 /* ---- balancing ---- */
@@ -91,7 +93,7 @@ static gboolean may_balance(const Sim *sim)
     for (guint i = 0; i < sim->n_vms; i++)
         if (sim->vms[i].wanted_running && sim_host_where(sim, i) == SIM_NOBODY)
             return FALSE;
-    return sim->groups->len == 1;
+    return sim->groups->len == 1 && !sim->named->len;
 }
 
 /* How even is even enough is the balancer's decision. Only a gross case counts: the fullest host is half again as full

@@ -101,6 +101,7 @@ typedef enum {
     SIM_PLANT_LEASH,       /* the agent starts nothing where hactld is dead */
     SIM_PLANT_STUBBORN,    /* is not told of writes that failed */
     SIM_PLANT_LAWLESS,     /* the core does not see that rules are hard */
+    SIM_PLANT_UNRULY,      /* the same for named rules */
     SIM_PLANT_EVICT,       /* hard apart is written as a ban */
     SIM_PLANT_HEAVY,       /* soft rules are written with scores above the stickiness */
     SIM_PLANT_ORDERLESS,   /* after is not written */
@@ -173,6 +174,13 @@ typedef struct {
     gboolean ordered;                 /* after its policy's `after` */
 } SimGroup;
 
+/* A colocation constraint, as Pacemaker's scheduler sees it. */
+typedef struct {
+    guint vm, with;
+    gint score;
+    gboolean by_site, influence;
+} SimPair;
+
 /* What Pacemaker is doing with a VM. */
 typedef enum {
     SIM_ACT_NONE,
@@ -243,6 +251,9 @@ typedef struct {
     guint vcpus;
     guint32 cpu_permille;           /* of one core, all the time */
     SimGroup *group;                /* borrowed */
+    gconstpointer bond;  /* nullable: the same for all VMs that hard affinities bind together */
+    gboolean sticky;     /* HaPlacedVm.sticky */
+    gint floor;          /* its score on every host, for the pairs of named rules */
     char *host_device, *local_disk; /* nullable */
     guint pool;                     /* that it lies on, 1 to SIM_POOLS; 0 none */
     gint64 lease_ms;                /* its server keeps a dead host's lock for so long (sim_lock.h) */
@@ -370,6 +381,8 @@ struct Sim {
     GPtrArray *heap; /* SimEvent* */
     guint n_nodes, n_vms;
     GPtrArray *groups; /* SimGroup*, ascending name; "default" is always there */
+    GPtrArray *named;  /* HaPlacement*, ascending name (sim_named.h) */
+    GArray *pairs;     /* SimPair: what Pacemaker is told of them */
     SimNode nodes[SIM_NODES_MAX];
     SimVm vms[SIM_VMS_MAX];
     SimProgress *progress;

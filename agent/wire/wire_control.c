@@ -344,6 +344,9 @@ static gboolean view_check(const Hactl__View *view, GError **error)
     for (gsize i = 0; i < view->n_groups; i++)
         if (!wire_record_check(&wire_group, view->groups[i], error))
             return FALSE;
+    for (gsize i = 0; i < view->n_rules; i++)
+        if (!wire_record_check(&wire_placement, view->rules[i]->rule, error))
+            return FALSE;
     for (gsize i = 0; i < view->n_pools; i++)
         if (!wire_record_check(&wire_pool_spec, view->pools[i]->spec, error))
             return FALSE;

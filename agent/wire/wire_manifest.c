@@ -31,6 +31,13 @@ static void read_group(gconstpointer in, gpointer object)
 
 WireType wire_group = {"group", &ha_group_record, &hactl__group__descriptor, .put = put_group, .check = check_group, .read = read_group};
 
+static void read_placement(gconstpointer in, gpointer object)
+{
+    ha_placement_sort(object);
+}
+
+WireType wire_placement = {"rule", &ha_placement_record, &hactl__placement__descriptor, .read = read_placement};
+
 static gboolean check_networks(gconstpointer in, GError **error)
 {
     const Hactl__Networks *message = in;
@@ -53,7 +60,7 @@ static void read_manifest(gconstpointer in, gpointer object)
 }
 
 WireType wire_manifest = {"manifest", &ha_manifest_record, &hactl__manifest__descriptor, .read = read_manifest,
-    .parts = {&wire_group, &wire_networks}};
+    .parts = {&wire_group, &wire_networks, &wire_placement}};
 
 /* ---- results ---- */
 

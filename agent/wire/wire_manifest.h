@@ -10,7 +10,7 @@
 
 #define WIRE_MANIFEST_BYTES_MAX (400u * 1024u) /* of a request's: about 4,000 VMs */
 
-extern WireType wire_group, wire_pool_spec, wire_manifest, wire_apply;
+extern WireType wire_group, wire_placement, wire_pool_spec, wire_manifest, wire_apply;
 
 /** wire_manifest_build - a Result: what the cluster is. Returns: (transfer full) a whole frame, last. */
 GBytes *wire_manifest_build(const HaManifest *manifest);

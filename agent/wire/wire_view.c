@@ -35,6 +35,7 @@
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_block.h"
 #include "agent/wire/wire_job.h"
+#include "agent/wire/wire_rule.h"
 #include "agent/wire/wire_task.h"
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_result.h"
@@ -369,8 +370,7 @@ static char *who_needs(const HaView *view, const char *node, const char *key)
         const HaNeeds *needs = vm->definition != NULL ? ha_view_needs(view, vm->definition) : NULL;
         if (needs == NULL || !ha_strings_find(needs->storage, key))
             continue;
-        const HaGroup *group = ha_config_group_of(view->config, vm);
-        if (group && group->only_on_strength == HA_RULE_HARD && !ha_rules_wants(group, node))
+        if (ha_rules_ban(view->config, vm, node))
             excluded++;
         else if (++n <= named)
             g_string_append_printf(names, "%s%s", n > 1 ? ", " : "", vm->name);
@@ -558,6 +558,7 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
         wire_record_put_all(b->arena, &wire_fence_result, config->fence_results->pdata, message->n_fence_results);
     message->n_groups = config->groups->len;
     message->groups = wire_record_put_all(b->arena, &wire_group, config->groups->pdata, message->n_groups);
+    wire_rule_put_view(b->arena, b->view, message);
 }
 
 /* @pools: HaPoolSpec*, which the message borrows. */

@@ -180,7 +180,8 @@ static gboolean is_drawn_away(const Sim *sim, const Stay *stay)
 {
     const SimVm *vm = &sim->vms[stay->vm];
     for (guint node = 0; node < sim->n_nodes; node++)
-        if (vm->life.locations[node] > vm->life.locations[stay->node] + (gint)ha_rules_stickiness(vm->group->policy))
+        if (vm->life.locations[node] >
+            vm->life.locations[stay->node] + (gint)ha_rules_group_stickiness(vm->group->policy))
             return TRUE;
     return FALSE;
 }

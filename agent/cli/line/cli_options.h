@@ -108,6 +108,8 @@ typedef struct {
     char **disks, **networks, **ssh_keys;                 /* nullable, NULL-terminated */
     char *bus, *model, *mac;                              /* nullable: of a new device */
     char *format, *output;                                /* nullable */
+    char *only_on, *not_on, *prefer, *apart_by;           /* nullable: of a placement rule */
+    gboolean apart, together, hard, soft, migrate;
     char **args;                                /* NULL-terminated */
     guint n_args;
     const CliOption *rows; /* nullable: the table that it was read with */

@@ -10,6 +10,7 @@
 #include "agent/cli/cli_screen.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_power.h"
+#include "agent/cli/show/cli_rule.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/fencing/ha_layout.h"
 #include "agent/core/rules/ha_update_run.h"
@@ -314,6 +315,8 @@ void cli_json_status(JsonBuilder *json, const Hactl__View *view)
     cli_json_vms(json, view);
     json_builder_set_member_name(json, "groups");
     cli_group_json_all(json, view);
+    json_builder_set_member_name(json, "rules");
+    cli_rule_json_all(json, view);
     g_autoptr(GPtrArray) jobs = cli_jobs_of(view, FALSE);
     cli_jobs_json(json, jobs);
     json_builder_set_member_name(json, "events");

@@ -8,6 +8,7 @@
 #include "agent/cli/show/cli_power.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/show/cli_rule.h"
 #include "agent/core/storage/ha_hang.h"
 #include "agent/core/rules/ha_update_run.h"
 
@@ -271,6 +272,15 @@ static void show_events(const CliStyle *style, const Hactl__View *view, GString 
     }
 }
 
+static void show_rules(const CliStyle *style, const Hactl__View *view, GString *out)
+{
+    g_autoptr(GString) lines = g_string_new(NULL);
+    cli_rule_show_unmet(style, view, lines);
+    if (lines->len)
+        heading(style, out, "Unmet soft rules");
+    g_string_append(out, lines->str);
+}
+
 static void show_state(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     show_problems(style, view, out);
@@ -280,6 +290,7 @@ static void show_state(const CliStyle *style, const Hactl__View *view, GString *
     }
     show_vm_counts(style, view, out);
     cli_power_show(style, view, out);
+    show_rules(style, view, out);
 }
 
 static void show_work(const CliStyle *style, const Hactl__View *view, GString *out)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/show/cli_rule.h"
 #include "agent/commands/support/cli_adopt.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/ops/vm/cli_pci.h"
@@ -130,6 +131,10 @@ WireResult *cli_manifest_plan(const CliRun *run, const MfFile *file, gboolean ke
 {
     const GPtrArray *groups = file->text->manifest->groups;
     if (!cli_group_start_supported((const HaGroup *const *)groups->pdata, groups->len, run->verb->name, error))
+        return NULL;
+    gboolean has_rules = file->text->manifest->rules->len > 0;
+    g_autoptr(WireResult) now = has_rules ? cli_client_view(run->verb->name, error) : NULL;
+    if (has_rules && (!now || !cli_rule_supported(now->view, run->verb->name, error)))
         return NULL;
     g_autoptr(WireResult) first = plan(run, file, error);
     if (!first || first->apply->n_missing == 0)

@@ -5,15 +5,28 @@
 #include "agent/core/model/ha_violation.h"
 #include "agent/core/plan/ha_plan_override.h"
 
-static void say_violation(const HaView *view, const HaConfigVm *vm, const HaGroup *group, GPtrArray *lines)
+static const char *consequence(const HaPlacement *rule)
 {
-    g_autoptr(GArray) members = ha_violation_members(view, group);
+    if (rule->strength == HA_RULE_HARD)
+        return "hactl restores the rule when a host can take the VMs";
+    return rule->of_group && rule->kind == HA_PLACEMENT_ONLY_ON
+               ? "the rule is a preference unless only_on_strength is hard"
+               : "a soft rule moves no running VM";
+}
 
-    for (guint i = 0; i < members->len; i++) {
+static void say_rule(const HaView *view, const HaConfigVm *vm, const HaPlacement *rule, GPtrArray *lines)
+{
+    g_autofree char *settings = ha_placement_text(rule);
+    g_autoptr(GArray) members =
+        rule->strength == HA_RULE_HARD ? ha_violation_members(view, rule) : ha_violation_running(view, rule);
+
+    if (!rule->of_group)
+        g_ptr_array_add(lines, g_strdup_printf("rule %s (%s)", rule->name, settings));
+    for (guint i = 0; rule->kind != HA_PLACEMENT_PREFER && i < members->len; i++) {
         gboolean own = g_array_index(members, HaViolationMember, i).vm == vm;
-        g_autofree char *text = own ? ha_violation_of(view->config, group, members, i) : NULL;
+        g_autofree char *text = own ? ha_violation_of(view->config, rule, members, i) : NULL;
         if (text)
-            g_ptr_array_add(lines, g_strconcat(text, "; hactl restores the rule when a host can take the VMs", NULL));
+            g_ptr_array_add(lines, g_strconcat(text, "; ", consequence(rule), NULL));
     }
 }
 
@@ -23,29 +36,27 @@ static void say_way_out(const HaView *view, const HaConfigVm *vm, const char *no
 
     if (remedy == NULL)
         return;
-    g_autofree char *rule = ha_rules_affinity_text(ha_config_group_of(view->config, vm));
+    g_autofree char *rule = ha_rules_affinity_text(view->config, vm);
     g_ptr_array_add(lines, g_strdup_printf("%s keeps %s on %s; %s", rule, vm->name, node, remedy));
 }
 
 void ha_explain_rules_vm(const HaView *view, const HaConfigVm *vm, GPtrArray *lines)
 {
-    const HaGroup *group = ha_config_group_of(view->config, vm);
     const char *node = ha_view_where(view, vm->name).node;
+    HaPlacementIter iter = ha_rules_for(view->config, vm);
 
-    if (!group || !node)
-        return;
-    g_autofree char *outside = ha_rules_outside(group, vm->name, "runs on", node);
-    if (outside)
-        g_ptr_array_add(
-            lines, g_strconcat(outside, "; the rule is a preference unless only_on_strength is hard", NULL));
-    say_violation(view, vm, group, lines);
-    say_way_out(view, vm, node, lines);
+    HA_EACH_PLACEMENT (rule, iter)
+        say_rule(view, vm, rule, lines);
+    if (node)
+        say_way_out(view, vm, node, lines);
 }
 
 static gboolean has_hard_affinity(const HaConfig *config)
 {
-    for (guint i = 0; i < config->groups->len; i++)
-        if (ha_rules_hard_affinity(config->groups->pdata[i]))
+    HaPlacementIter iter = ha_placements_all(config->placements, config->groups);
+
+    HA_EACH_PLACEMENT (rule, iter)
+        if (ha_placement_relates(rule) && rule->strength == HA_RULE_HARD)
             return TRUE;
     return FALSE;
 }

@@ -39,6 +39,8 @@ static const HaField request_fields[] = {
     {HA_AT(HaRequest, pool), HA_FIELD_RECORD, .record = &ha_pool_spec_record},
     {HA_AT(HaRequest, setting), HA_FIELD_LABEL, HA_FIELD_EXACT},
     {HA_AT(HaRequest, value), HA_FIELD_KEY, HA_FIELD_EXACT},
+    {HA_AT(HaRequest, placement), HA_FIELD_RECORD, .record = &ha_placement_record},
+    {HA_AT(HaRequest, migrates), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {NULL},
 };
 const HaRecord ha_request_record = {request_fields, sizeof(HaRequest)};

@@ -25,10 +25,9 @@ typedef struct {
 
 static void look_at(const HaView *view, const HaReport *host, const HaConfigVm *vm, Held *held)
 {
-    const HaGroup *group = ha_config_group_of(view->config, vm);
     const char *cpu = ha_ground_cpu_of(view, vm->name);
     const HaReportCpu *lack = cpu ? ha_report_find_cpu(host->cpu_lacks, cpu) : NULL;
-    if (!lack || !ha_rules_wants(group, host->node))
+    if (!lack || !ha_rules_wants(view->config, vm, host->node))
         return;
     if (held->n < NAMED)
         g_string_append_printf(held->names, "%s%s", held->n ? ", " : "", vm->name);

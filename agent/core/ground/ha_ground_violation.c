@@ -25,16 +25,17 @@ static HaRemedy remedy_of(HaOverride override, const char *origin)
 
 static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->groups->len; i++) {
-        const HaGroup *group = view->config->groups->pdata[i];
-        g_autofree char *text = ha_violation(view, group);
+    HaPlacementIter iter = ha_placements_all(view->config->placements, view->config->groups);
+
+    HA_EACH_PLACEMENT (rule, iter) {
+        g_autofree char *text = ha_violation(view, rule);
         if (text == NULL)
             continue;
-        g_autoptr(GArray) members = ha_violation_members(view, group);
+        g_autoptr(GArray) members = ha_violation_members(view, rule);
         const char *origin = ha_violation_origin(view->config, members);
         HaOverride override = ha_override_of(view->config, origin);
         g_autofree char *cause = origin ? ha_override_cause(override, origin) : NULL;
-        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, group->name, remedy_of(override, origin), "%s%s%s", text,
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, rule->name, remedy_of(override, origin), "%s%s%s", text,
             cause ? ", while " : "", cause ? cause : "");
     }
 }

@@ -172,6 +172,7 @@ void ha_config_free(HaConfig *config)
     g_ptr_array_unref(config->nodes);
     g_ptr_array_unref(config->vms);
     g_ptr_array_unref(config->groups);
+    ha_placements_free(config->placements);
     g_ptr_array_unref(config->properties);
     g_ptr_array_unref(config->defaults);
     g_ptr_array_unref(config->fences);
@@ -180,6 +181,26 @@ void ha_config_free(HaConfig *config)
     g_ptr_array_unref(config->clones);
     g_ptr_array_unref(config->clone_orders);
     g_free(config);
+}
+
+static HaPlacements *read_placements(const HaConfig *config)
+{
+    g_autoptr(GPtrArray) rules = ha_placement_list_new();
+    for (guint i = 0; i < config->properties->len && rules->len < HA_PLACEMENTS_MAX; i++) {
+        const HaConfigSetting *property = config->properties->pdata[i];
+        HaPlacement *rule = ha_placement_parse(property->name, property->value);
+        if (rule)
+            ha_sorted_put(rules, rule);
+    }
+    if (!rules->len)
+        return NULL;
+    HaPlacements *placements = ha_placements_new(g_steal_pointer(&rules));
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        ha_placements_add_vm(placements, vm->name, vm->group);
+    }
+    ha_placements_link(placements, config->groups);
+    return placements;
 }
 
 void ha_config_sort(HaConfig *config)
@@ -204,6 +225,8 @@ void ha_config_sort(HaConfig *config)
         ha_sorted_sort(vm->tied);
         ha_sorted_sort(vm->scored);
     }
+    ha_placements_free(config->placements);
+    config->placements = read_placements(config);
 }
 
 const HaConfigNode *ha_config_find_node(const HaConfig *config, const char *node)
@@ -439,6 +462,20 @@ HaChange *ha_change_new(HaChangeKind kind, const char *vm, const char *node, con
     change->node = g_strdup(node);
     change->value = g_strdup(value);
     return change;
+}
+
+HaChange *ha_change_placement(const char *name, const HaPlacement *rule)
+{
+    HaChange *change = ha_change_new(rule ? HA_CHANGE_PROPERTY_SET : HA_CHANGE_PROPERTY_DROP, NULL, NULL, NULL);
+    change->name = g_strconcat(HA_PLACEMENT_PROPERTY, name, NULL);
+    change->value = rule ? ha_placement_format(rule) : NULL;
+    return change;
+}
+
+gboolean ha_change_is_placement(const HaChange *change)
+{
+    return (change->kind == HA_CHANGE_PROPERTY_SET || change->kind == HA_CHANGE_PROPERTY_DROP) &&
+           g_str_has_prefix(change->name, HA_PLACEMENT_PROPERTY);
 }
 
 HaChange *ha_change_group_set(const HaGroup *group)

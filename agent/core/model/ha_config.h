@@ -14,6 +14,7 @@
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_mark.h"
+#include "agent/core/model/ha_placements.h"
 #include "agent/core/util/ha_zone.h"
 
 /* The wish an admin left on a node: node attribute `hactl-drain`. */
@@ -164,7 +165,7 @@ typedef struct {
     gboolean managed;        /* is-managed not false, no maintenance */
     gboolean maintenance;    /* its own meta attribute */
     gboolean live;           /* allow-migrate */
-    gboolean exempt;         /* from its group's hard affinity; only in a supposed view (ha_suppose.h) */
+    gboolean exempt;         /* from hard affinity and anti-affinity; only in a supposed view (ha_suppose.h) */
     char *home;              /* nullable: meta hactl-home */
     char *placed;            /* nullable: meta hactl-placed, where an admin has migrated it (ha_failback.h) */
     char *parked;            /* nullable: meta hactl-parked, the node with whose drain it was stopped (ha_park.h) */
@@ -230,6 +231,7 @@ typedef struct {
     GPtrArray *properties;     /* HaConfigSetting*, ascending name: crm_config */
     GPtrArray *defaults;       /* HaConfigSetting*, ascending name: rsc_defaults, what bears no rule */
     GPtrArray *groups;         /* HaGroup*, ascending name; "default" is there even before its first VM */
+    HaPlacements *placements;  /* NULL: there is no named rule; ha_config_sort reads them from the properties */
     GPtrArray *clones;         /* HaClone*, ascending id */
     GPtrArray *clone_orders;   /* HaCloneOrder*, ascending vm */
     HaZone zone;               /* the time zone that hactl-update-window names; whoever reads the CIB adds it */
@@ -372,6 +374,10 @@ typedef struct {
 } HaChange;
 
 HaChange *ha_change_new(HaChangeKind kind, const char *vm, const char *node, const char *value);
+/** ha_change_placement - set the property of the named rule @name. @rule: NULL removes it. */
+HaChange *ha_change_placement(const char *name, const HaPlacement *rule);
+/** ha_change_is_placement - does it set or remove a named rule? */
+gboolean ha_change_is_placement(const HaChange *change);
 /** ha_change_group_set - GROUP_SET of a copy of @group. */
 HaChange *ha_change_group_set(const HaGroup *group);
 void ha_change_free(HaChange *change);

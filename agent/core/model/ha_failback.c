@@ -7,7 +7,7 @@ gboolean ha_failback_is_away(const HaConfig *config, const HaConfigVm *vm, const
 {
     const HaGroup *group = ha_config_group_of(config, vm);
 
-    return node && group && group->failback == HA_FAILBACK_YES && !ha_rules_prefers(config, group, node);
+    return node && group && group->failback == HA_FAILBACK_YES && !ha_rules_prefers(config, vm, node);
 }
 
 gboolean ha_failback_moves(const HaConfigVm *vm)

@@ -103,21 +103,13 @@ void ha_group_free(HaGroup *group)
     ha_record_free(&ha_group_record, group);
 }
 
-static void strings_unique(GPtrArray *strings)
-{
-    ha_strings_sort(strings);
-    for (guint i = strings->len; i-- > 1;)
-        if (strcmp(strings->pdata[i - 1], strings->pdata[i]) == 0)
-            g_ptr_array_remove_index(strings, i);
-}
-
 void ha_group_sort(HaGroup *group)
 {
-    strings_unique(group->only_on);
-    strings_unique(group->prefer);
-    strings_unique(group->prefer_site);
-    strings_unique(group->after);
-    strings_unique(group->health);
+    ha_strings_unique(group->only_on);
+    ha_strings_unique(group->prefer);
+    ha_strings_unique(group->prefer_site);
+    ha_strings_unique(group->after);
+    ha_strings_unique(group->health);
 }
 
 static gboolean strings_equal(const GPtrArray *a, const GPtrArray *b)

@@ -156,6 +156,7 @@ static const HaField report_fields[] = {
     {HA_AT(HaReport, knows_suspend), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, knows_start_s), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, knows_failback), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReport, knows_rules), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, knows_config), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, history), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, full), HA_FIELD_TEXT},

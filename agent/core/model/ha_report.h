@@ -186,6 +186,7 @@ typedef struct {
     guint64 newest_note;         /* id of the newest note that its core knows; 0 none, or an earlier hactld */
     gboolean knows_suspend;      /* --suspend-rules; an older leader ignores it */
     gboolean knows_failback;     /* the group keys, and hactl-placed */
+    gboolean knows_rules;        /* named placement rules */
     gboolean knows_start_s;      /* the group key; an older hactl resets it with any change to the group */
     gboolean knows_config;       /* the requests of `hactl config`, which an older leader would never answer */
     gboolean history;            /* it keeps events, and takes those of before */

@@ -146,15 +146,6 @@ static gboolean places_check(const HaGroup *group, GError **error)
         ha_rule_strength_word(group->only_on_strength), only);
 }
 
-static gboolean failback_check(const HaGroup *group, GError **error)
-{
-    if (group->failback == HA_FAILBACK_NO || ha_group_has_preference(group))
-        return TRUE;
-    return REFUSE(error, HA_RULES_CONTRADICTION,
-        "group %s: failback=yes needs preferred hosts to return to; set prefer or prefer_site, or set failback=no",
-        group->name);
-}
-
 /* ---- what the nodes can meet ---- */
 
 static guint n_members(const GPtrArray *members, const char *group)
@@ -191,7 +182,7 @@ gboolean ha_rules_check(const GPtrArray *groups, const GPtrArray *members, const
         return FALSE;
     for (guint i = 0; i < groups->len; i++) {
         const HaGroup *group = groups->pdata[i];
-        if (!tiers_check(group, groups, error) || !places_check(group, error) || !failback_check(group, error) ||
+        if (!tiers_check(group, groups, error) || !places_check(group, error) ||
             !apart_check(group, members, nodes, error))
             return FALSE;
     }

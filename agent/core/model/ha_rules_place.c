@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which nodes a group's rules leave for one of its VMs, while a plan is made. */
+/* Which nodes the placement rules leave for a VM, while a plan is made. */
 #include "agent/core/model/ha_rules.h"
 
 #include <string.h>
@@ -9,319 +9,301 @@
 
 typedef struct {
     char *vm;
+    char *group;
     char *node;
     char *leaves; /* nullable: it is there still, and may stay */
     char *origin; /* nullable: where it was put first */
     gboolean exempt;
 } Spot;
 
-/* Where the VMs of one group are; only groups that have an affinity are kept. */
-typedef struct {
-    char *name;
-    GPtrArray *spots; /* Spot*, ascending vm */
-} Lot;
-
 struct HaRules {
-    const GPtrArray *groups; /* borrowed */
-    const HaConfig *config;  /* borrowed, nullable: no host has a site */
-    GPtrArray *lots;         /* Lot*, ascending name */
+    const GPtrArray *groups;        /* borrowed */
+    const HaPlacements *placements; /* borrowed, nullable */
+    const HaConfig *config;         /* borrowed, nullable: no host has a site */
+    gboolean by_host;               /* anti-affinity by site counts as by host */
+    GPtrArray *spots;               /* Spot*, ascending vm: the VMs that have an affinity or anti-affinity */
+    GHashTable *lots;               /* lot_key() -> GPtrArray of those of one rule, ascending vm */
 };
 
 static void spot_free(Spot *spot)
 {
     g_free(spot->vm);
+    g_free(spot->group);
     g_free(spot->node);
     g_free(spot->leaves);
     g_free(spot->origin);
     g_free(spot);
 }
 
-static void lot_free(Lot *lot)
-{
-    g_free(lot->name);
-    g_ptr_array_unref(lot->spots);
-    g_free(lot);
-}
-
 HaRules *ha_rules_new(const GPtrArray *groups)
 {
     HaRules *rules = g_new0(HaRules, 1);
     rules->groups = groups;
-    rules->lots = g_ptr_array_new_with_free_func((GDestroyNotify)lot_free);
+    rules->spots = g_ptr_array_new_with_free_func((GDestroyNotify)spot_free);
+    rules->lots = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
     return rules;
 }
 
 HaRules *ha_rules_of(const HaConfig *config)
 {
     HaRules *rules = ha_rules_new(config->groups);
+    rules->placements = config->placements;
     rules->config = config;
     return rules;
+}
+
+void ha_rules_apart_by_host(HaRules *rules)
+{
+    rules->by_host = TRUE;
 }
 
 void ha_rules_free(HaRules *rules)
 {
     if (!rules)
         return;
-    g_ptr_array_unref(rules->lots);
+    g_hash_table_unref(rules->lots);
+    g_ptr_array_unref(rules->spots);
     g_free(rules);
 }
 
-static const HaGroup *group_of(const HaRules *rules, const char *name)
+static HaPlacementIter rules_for(const HaRules *rules, const char *vm, const char *group)
 {
-    return ha_sorted_find(rules->groups, name);
+    return ha_placements_of_vm(rules->placements, ha_sorted_find(rules->groups, group), vm);
 }
 
-static Lot *lot_of(HaRules *rules, const char *group)
+/* ---- where the VMs are ---- */
+
+static gconstpointer lot_key(const HaRules *rules, const HaPlacement *rule, const char *vm)
 {
-    Lot *lot = ha_sorted_find(rules->lots, group);
-    if (lot)
-        return lot;
-    lot = g_new0(Lot, 1);
-    lot->name = g_strdup(group);
-    lot->spots = g_ptr_array_new_with_free_func((GDestroyNotify)spot_free);
-    ha_sorted_put(rules->lots, lot);
-    return lot;
+    const HaPlacedVm *placed = ha_placement_binds(rule) ? ha_placements_vm(rules->placements, vm) : NULL;
+    return placed && placed->bond ? placed->bond : rule->name;
+}
+
+/* Returns: NULL if no rule relates @vm to others. */
+static Spot *add_spot(HaRules *rules, const char *vm, const char *group, const char *node)
+{
+    Spot *spot = NULL;
+    HaPlacementIter iter = rules_for(rules, vm, group);
+    HA_EACH_PLACEMENT (rule, iter) {
+        if (!ha_placement_relates(rule))
+            continue;
+        if (!spot) {
+            spot = g_new0(Spot, 1);
+            *spot = (Spot){g_strdup(vm), g_strdup(group), .origin = g_strdup(node)};
+            ha_sorted_put(rules->spots, spot);
+        }
+        gconstpointer key = lot_key(rules, rule, vm);
+        if (!g_hash_table_contains(rules->lots, key))
+            g_hash_table_insert(rules->lots, (gpointer)key, g_ptr_array_new());
+        ha_sorted_put(g_hash_table_lookup(rules->lots, key), spot);
+    }
+    return spot;
 }
 
 void ha_rules_put(HaRules *rules, const char *vm, const char *group, const char *node)
 {
-    const HaGroup *policy = group_of(rules, group);
-    if (!policy || policy->affinity == HA_AFFINITY_NONE)
+    Spot *spot = ha_sorted_find(rules->spots, vm);
+    spot = spot ? spot : add_spot(rules, vm, group, node);
+    if (!spot)
         return;
-    GPtrArray *spots = lot_of(rules, group)->spots;
-    const Spot *before = ha_sorted_find(spots, vm);
-    Spot *spot = g_new0(Spot, 1);
-    spot->vm = g_strdup(vm);
+    g_free(spot->node);
     spot->node = g_strdup(node);
-    spot->origin = g_strdup(before ? before->origin : node);
-    spot->exempt = before && before->exempt;
-    ha_sorted_put(spots, spot);
+    g_clear_pointer(&spot->leaves, g_free);
 }
 
-static Spot *spot_of(const HaRules *rules, const char *vm, const char *group)
+void ha_rules_exempt(HaRules *rules, const char *vm)
 {
-    const Lot *lot = ha_sorted_find(rules->lots, group);
-    return lot ? ha_sorted_find(lot->spots, vm) : NULL;
-}
-
-void ha_rules_exempt(HaRules *rules, const char *vm, const char *group)
-{
-    Spot *spot = spot_of(rules, vm, group);
+    Spot *spot = ha_sorted_find(rules->spots, vm);
     if (spot)
         spot->exempt = TRUE;
 }
 
-static gboolean is_exempt(const HaRules *rules, const char *vm, const char *group)
+static gboolean is_exempt(const HaRules *rules, const char *vm)
 {
-    const Spot *spot = spot_of(rules, vm, group);
+    const Spot *spot = ha_sorted_find(rules->spots, vm);
     return spot && spot->exempt;
 }
 
-void ha_rules_leaving(HaRules *rules, const char *vm, const char *group, const char *node)
+void ha_rules_leaving(HaRules *rules, const char *vm, const char *node)
 {
-    Spot *spot = spot_of(rules, vm, group);
+    Spot *spot = ha_sorted_find(rules->spots, vm);
     if (!spot)
         return;
     g_free(spot->leaves);
     spot->leaves = g_strdup(node);
 }
 
-/* Another VM of the group that is on @node, or may stay there. NULL: none. */
-static const Spot *occupant(const HaRules *rules, const char *vm, const char *group, const char *node)
-{
-    const Lot *lot = ha_sorted_find(rules->lots, group);
-    for (guint i = 0; lot && i < lot->spots->len; i++) {
-        const Spot *spot = lot->spots->pdata[i];
-        if (strcmp(spot->vm, vm) != 0 && (g_strcmp0(spot->node, node) == 0 || g_strcmp0(spot->leaves, node) == 0))
-            return spot;
-    }
-    return NULL;
-}
+/* ---- one affinity or anti-affinity ---- */
 
-/* Another VM of the group that is on @node (@same) or on another one. NULL: none. */
-static const Spot *neighbour(const HaRules *rules, const char *vm, const char *group, const char *node, gboolean same)
-{
-    const Lot *lot = ha_sorted_find(rules->lots, group);
-    for (guint i = 0; lot && i < lot->spots->len; i++) {
-        const Spot *spot = lot->spots->pdata[i];
-        if (spot->node && strcmp(spot->vm, vm) != 0 && (strcmp(spot->node, node) == 0) == same)
-            return spot;
-    }
-    return NULL;
-}
-
-static guint n_neighbours(const HaRules *rules, const char *vm, const char *group, const char *node)
-{
-    guint n = 0;
-    const Lot *lot = ha_sorted_find(rules->lots, group);
-    for (guint i = 0; lot && i < lot->spots->len; i++) {
-        const Spot *spot = lot->spots->pdata[i];
-        n += g_strcmp0(spot->node, node) == 0 && strcmp(spot->vm, vm) != 0;
-    }
-    return n;
-}
+/* The other VMs that one rule relates a VM to, seen from one node. Each is the first of its kind, and nullable. */
+typedef struct {
+    const Spot *occupant;  /* on the node, or it may stay there */
+    const Spot *elsewhere; /* on another node */
+    const Spot *in_site;   /* in the node's site, or it may stay there; only for a rule by site */
+    guint n_beside, n_in_site;
+} Company;
 
 static gboolean in_site_of(const HaRules *rules, const char *at, const char *node)
 {
-    return at && ha_site_same(rules->config, at, node);
+    return at && (rules->by_host || ha_site_same(rules->config, at, node));
 }
 
-/* How many other VMs of the group are in the site of @node. @ret_first: nullable; set if there is one. */
-static guint n_in_site(const HaRules *rules, const char *vm, const char *group, const char *node, const Spot **ret_first)
+static Company company_of(
+    const HaRules *rules, const HaPlacement *rule, const char *vm, const char *group, const char *node)
 {
-    guint n = 0;
-    const Lot *lot = ha_sorted_find(rules->lots, group);
-    for (guint i = 0; lot && i < lot->spots->len; i++) {
-        const Spot *spot = lot->spots->pdata[i];
-        if (strcmp(spot->vm, vm) == 0 || !(in_site_of(rules, spot->node, node) || in_site_of(rules, spot->leaves, node)))
+    Company company = {0};
+    const GPtrArray *lot = g_hash_table_lookup(rules->lots, lot_key(rules, rule, vm));
+    gint side = ha_placement_side(rule, vm, group);
+    for (guint i = lot ? lot->len : 0; i-- > 0;) {
+        const Spot *spot = lot->pdata[i];
+        if (strcmp(spot->vm, vm) == 0 ||
+            !ha_placement_pairs(rule, side, ha_placement_side(rule, spot->vm, spot->group)))
             continue;
-        if (n++ == 0 && ret_first)
-            *ret_first = spot;
+        gboolean beside = g_strcmp0(spot->node, node) == 0;
+        company.n_beside += beside;
+        if (beside || g_strcmp0(spot->leaves, node) == 0)
+            company.occupant = spot;
+        if (spot->node && !beside)
+            company.elsewhere = spot;
+        if (ha_placement_by_site(rule) &&
+            (in_site_of(rules, spot->node, node) || in_site_of(rules, spot->leaves, node))) {
+            company.in_site = spot;
+            company.n_in_site++;
+        }
     }
-    return n;
+    return company;
 }
 
 /* VMs share a site after another site was lost. They may still change hosts there, which makes nothing worse.
- * Returns: (transfer full) the rule, NULL when it does not forbid @node. */
-static char *site_taken(const HaRules *rules, const char *vm, const char *group, const char *node)
+ * Returns: (transfer full) what a hard @rule asks for, NULL when it does not forbid @node. */
+static char *forbidding(
+    const HaRules *rules, const HaPlacement *rule, const char *vm, const char *group, const char *node)
 {
-    const Spot *own = spot_of(rules, vm, group), *other = NULL;
-    if ((own && in_site_of(rules, own->origin, node)) || !n_in_site(rules, vm, group, node, &other))
+    if (!ha_placement_relates(rule) || rule->strength != HA_RULE_HARD || is_exempt(rules, vm))
+        return NULL;
+    Company company = company_of(rules, rule, vm, group, node);
+    const Spot *own = ha_sorted_find(rules->spots, vm), *other = company.elsewhere;
+    if (rule->kind == HA_PLACEMENT_TOGETHER)
+        return other ? g_strdup_printf("together with %s on %s", other->vm, other->node) : NULL;
+    if (company.occupant)
+        return g_strdup_printf("apart from %s", company.occupant->vm);
+    if (!company.in_site || (own && in_site_of(rules, own->origin, node)))
         return NULL;
     g_autofree char *site = ha_site_text(ha_site_of(rules->config, node));
-    return g_strdup_printf("apart from %s, which is in %s", other->vm, site);
+    return g_strdup_printf("apart from %s, which is in %s", company.in_site->vm, site);
 }
 
-static char *only_on_text(const HaGroup *group)
+/* How badly a VM in @company would violate the rule. */
+static guint n_violations(const HaPlacement *rule, const Company *company)
 {
-    GString *text = g_string_new("only on ");
-    for (guint i = 0; i < group->only_on->len; i++)
-        g_string_append_printf(text, "%s%s", i ? ", " : "", (const char *)group->only_on->pdata[i]);
-    return g_string_free(text, FALSE);
+    if (rule->kind == HA_PLACEMENT_APART)
+        return company->n_beside + company->n_in_site;
+    return !company->n_beside && company->elsewhere;
 }
 
-/* Returns: (transfer full) the rule, NULL when none forbids it. */
-static char *forbidding(const HaRules *rules, const char *vm, const HaGroup *group, const char *node)
+/* ---- all rules of a VM ---- */
+
+static gboolean rejects(const HaRules *rules, const HaPlacement *rule, const char *node)
 {
-    if (!ha_rules_hard_affinity(group) || is_exempt(rules, vm, group->name))
-        return NULL;
-    gboolean apart = group->affinity == HA_AFFINITY_APART;
-    const Spot *other = apart ? occupant(rules, vm, group->name, node) : neighbour(rules, vm, group->name, node, FALSE);
-    if (!other)
-        return ha_group_apart_by_site(group) ? site_taken(rules, vm, group->name, node) : NULL;
-    return apart ? g_strdup_printf("apart from %s", other->vm)
-                 : g_strdup_printf("together with %s on %s", other->vm, other->node);
+    return !ha_placement_relates(rule) && !ha_placement_accepts(rule, node, ha_site_of(rules->config, node));
 }
 
-gboolean ha_rules_exclude(const HaRules *rules, const char *group, const char *node, char **ret_detail)
+/* @demand: (transfer full). Returns: TRUE. */
+static gboolean name_rule(const HaPlacement *rule, char *demand, char **ret_detail)
 {
-    const HaGroup *policy = group_of(rules, group);
-    if (!policy || policy->only_on_strength != HA_RULE_HARD || ha_rules_wants(policy, node))
-        return FALSE;
-    g_autofree char *rule = only_on_text(policy);
+    g_autofree char *owner = ret_detail ? ha_placement_owner(rule) : NULL;
     if (ret_detail)
-        *ret_detail = g_strdup_printf("group %s: %s", group, rule);
+        *ret_detail = g_strdup_printf("%s: %s", owner, demand);
+    g_free(demand);
     return TRUE;
+}
+
+gboolean ha_rules_exclude(const HaRules *rules, const char *vm, const char *group, const char *node, char **ret_detail)
+{
+    HaPlacementIter iter = rules_for(rules, vm, group);
+    HA_EACH_PLACEMENT (rule, iter)
+        if (rule->strength == HA_RULE_HARD && rule->kind != HA_PLACEMENT_PREFER && rejects(rules, rule, node))
+            return name_rule(rule, ha_placement_demand(rule), ret_detail);
+    return FALSE;
 }
 
 gboolean ha_rules_forbid(const HaRules *rules, const char *vm, const char *group, const char *node, char **ret_detail)
 {
-    if (ha_rules_exclude(rules, group, node, ret_detail))
+    if (ha_rules_exclude(rules, vm, group, node, ret_detail))
         return TRUE;
-    const HaGroup *policy = group_of(rules, group);
-    g_autofree char *rule = policy ? forbidding(rules, vm, policy, node) : NULL;
-    if (rule && ret_detail)
-        *ret_detail = g_strdup_printf("group %s: %s", group, rule);
-    return rule != NULL;
+    HaPlacementIter iter = rules_for(rules, vm, group);
+    HA_EACH_PLACEMENT (rule, iter) {
+        char *demand = forbidding(rules, rule, vm, group, node);
+        if (demand)
+            return name_rule(rule, demand, ret_detail);
+    }
+    return FALSE;
 }
 
-/* How badly @vm on @node would violate the affinity of its group. */
-static guint n_violations(const HaRules *rules, const char *vm, const HaGroup *group, const char *node)
+gboolean ha_rules_violated(
+    const HaRules *rules, const char *vm, const char *group, const char *node, HaPlacement *ret_rule)
 {
-    guint beside = n_neighbours(rules, vm, group->name, node);
-    if (group->affinity == HA_AFFINITY_APART)
-        return beside + (ha_group_apart_by_site(group) ? n_in_site(rules, vm, group->name, node, NULL) : 0);
-    return !beside && neighbour(rules, vm, group->name, node, FALSE);
+    HaPlacementIter iter = rules_for(rules, vm, group);
+    HA_EACH_PLACEMENT (rule, iter) {
+        g_autofree char *demand = forbidding(rules, rule, vm, group, node);
+        if (demand) {
+            *ret_rule = *rule;
+            return TRUE;
+        }
+    }
+    return FALSE;
 }
 
-const char *ha_rules_discourage(const HaRules *rules, const char *vm, const char *group, const char *node)
+static char *soft_violation(
+    const HaRules *rules, const HaPlacement *rule, const char *vm, const char *group, const char *node)
 {
-    const HaGroup *policy = group_of(rules, group);
-    if (!ha_rules_wants(policy, node))
-        return "only_on rule";
-    if (!policy || policy->affinity == HA_AFFINITY_NONE || ha_rules_hard_affinity(policy) ||
-        !n_violations(rules, vm, policy, node))
+    if (!ha_placement_relates(rule))
+        return rule->kind != HA_PLACEMENT_PREFER && rejects(rules, rule, node) ? ha_placement_demand(rule) : NULL;
+    Company company = company_of(rules, rule, vm, group, node);
+    if (!n_violations(rule, &company))
         return NULL;
-    return policy->affinity == HA_AFFINITY_APART ? "anti-affinity" : "affinity";
+    if (rule->kind == HA_PLACEMENT_TOGETHER)
+        return g_strdup_printf("together with %s on %s", company.elsewhere->vm, company.elsewhere->node);
+    return g_strdup_printf("apart from %s", (company.n_beside ? company.occupant : company.in_site)->vm);
+}
+
+char *ha_rules_discourage(const HaRules *rules, const char *vm, const char *group, const char *node)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    HaPlacementIter iter = rules_for(rules, vm, group);
+    HA_EACH_PLACEMENT (rule, iter) {
+        g_autofree char *demand = rule->strength == HA_RULE_SOFT ? soft_violation(rules, rule, vm, group, node) : NULL;
+        g_autofree char *title = demand ? ha_placement_title(rule) : NULL;
+        if (demand)
+            g_string_append_printf(text, "%s%s (%s)", text->len ? " and " : "", title, demand);
+    }
+    return text->len ? g_strdup(text->str) : NULL;
+}
+
+static void add_host_cost(const HaPlacement *rule, HaRulesCost *cost)
+{
+    if (rule->kind == HA_PLACEMENT_PREFER && rule->strength == HA_RULE_HARD)
+        cost->hard += HA_SCORE_PREFER_HARD;
+    else
+        *(rule->sites->len ? &cost->site : &cost->soft) +=
+            rule->kind == HA_PLACEMENT_PREFER ? HA_SCORE_PREFER : HA_SCORE_ONLY_ON;
 }
 
 HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *group, const char *node)
 {
     HaRulesCost cost = {0};
-    const HaGroup *policy = group_of(rules, group);
-    if (!policy)
-        return cost;
-    if (is_exempt(rules, vm, group))
-        cost.hard += HA_SCORE_APART_HARD * n_violations(rules, vm, policy, node);
-    if (!ha_rules_wants(policy, node))
-        cost.soft += HA_SCORE_ONLY_ON;
-    gboolean disliked = !ha_rules_prefers(rules->config, policy, node);
-    if (disliked && policy->prefer_strength == HA_RULE_HARD)
-        cost.hard += HA_SCORE_PREFER_HARD;
-    else if (disliked && policy->prefer_site->len)
-        cost.site += HA_SCORE_PREFER;
-    else if (disliked)
-        cost.soft += HA_SCORE_PREFER;
-    if (ha_group_apart_by_site(policy))
-        cost.site += HA_SCORE_AFFINITY * n_in_site(rules, vm, group, node, NULL);
-    if (policy->affinity == HA_AFFINITY_APART)
-        cost.soft += HA_SCORE_AFFINITY * n_neighbours(rules, vm, group, node);
-    if (policy->affinity == HA_AFFINITY_TOGETHER && neighbour(rules, vm, group, node, FALSE) &&
-        !neighbour(rules, vm, group, node, TRUE))
-        cost.soft += HA_SCORE_AFFINITY;
+    HaPlacementIter iter = rules_for(rules, vm, group);
+    HA_EACH_PLACEMENT (rule, iter) {
+        if (rejects(rules, rule, node))
+            add_host_cost(rule, &cost);
+        if (!ha_placement_relates(rule))
+            continue;
+        Company company = company_of(rules, rule, vm, group, node);
+        if (rule->strength == HA_RULE_HARD && is_exempt(rules, vm))
+            cost.hard += HA_SCORE_APART_HARD * n_violations(rule, &company);
+        cost.site += HA_SCORE_AFFINITY * company.n_in_site;
+        cost.soft +=
+            HA_SCORE_AFFINITY * (rule->kind == HA_PLACEMENT_APART ? company.n_beside : n_violations(rule, &company));
+    }
     return cost;
-}
-
-/* ---- a group's rules by themselves ---- */
-
-gboolean ha_rules_hard_affinity(const HaGroup *group)
-{
-    return group && group->affinity != HA_AFFINITY_NONE && group->affinity_strength == HA_RULE_HARD;
-}
-
-char *ha_rules_affinity_text(const HaGroup *group)
-{
-    return g_strdup_printf("the hard %saffinity%s of group %s", group->affinity == HA_AFFINITY_APART ? "anti-" : "",
-        ha_group_apart_by_site(group) ? " by site" : "", group->name);
-}
-
-char *ha_rules_outside(const HaGroup *group, const char *vm, const char *verb, const char *node)
-{
-    if (!node || ha_rules_wants(group, node) || group->only_on_strength == HA_RULE_HARD)
-        return NULL;
-    g_autofree char *rule = only_on_text(group);
-    return g_strdup_printf("%s %s %s, against the soft only_on rule of group %s (%s)", vm, verb, node, group->name, rule);
-}
-
-guint32 ha_rules_stickiness(const HaGroup *group)
-{
-    return ha_rules_hard_affinity(group) ? HA_SCORE_STICKINESS_HARD : HA_SCORE_STICKINESS;
-}
-
-gboolean ha_rules_bound(const HaGroup *group)
-{
-    return group && group->affinity == HA_AFFINITY_TOGETHER && group->affinity_strength == HA_RULE_HARD;
-}
-
-gboolean ha_rules_wants(const HaGroup *group, const char *node)
-{
-    return !group || !group->only_on->len || ha_strings_find(group->only_on, node);
-}
-
-gboolean ha_rules_prefers(const HaConfig *config, const HaGroup *group, const char *node)
-{
-    if (!group || (!group->prefer->len && !group->prefer_site->len))
-        return TRUE;
-    const char *site = ha_site_of(config, node);
-    return ha_strings_find(group->prefer, node) || (site && ha_strings_find(group->prefer_site, site));
 }

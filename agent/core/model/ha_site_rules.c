@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define REFUSE(error, code, ...) (g_set_error((error), HA_RULES_ERROR, (code), __VA_ARGS__), FALSE)
 
@@ -17,7 +19,8 @@ static gboolean site_allowed(const HaConfig *config, const HaGroup *group, const
 {
     g_autoptr(GPtrArray) nodes = ha_site_nodes(config, site);
     for (guint i = 0; i < nodes->len; i++)
-        if (group->only_on_strength != HA_RULE_HARD || ha_rules_wants(group, nodes->pdata[i]))
+        if (group->only_on_strength != HA_RULE_HARD || !group->only_on->len ||
+            ha_strings_find(group->only_on, nodes->pdata[i]))
             return TRUE;
     return FALSE;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_violation - do a group's running VMs violate its hard affinity or anti-affinity? Pure. */
+/* ha_violation - do the running VMs violate a placement rule? Pure. */
 #ifndef HA_VIOLATION_H
 #define HA_VIOLATION_H
 
@@ -10,15 +10,26 @@ typedef struct {
     const char *node;
 } HaViolationMember;
 
-/** ha_violation_members - the running VMs of @group, ascending name; none unless it has such a rule, or while one of
- * its VMs is being started, stopped or moved. Returns: (transfer full) HaViolationMember, which borrow from @view. */
-GArray *ha_violation_members(const HaView *view, const HaGroup *group);
+/** ha_violation_subjects - the VMs that @rule applies to, with all that a hard affinity binds them to.
+ * Returns: (transfer container) HaConfigVm*, ascending name. */
+GPtrArray *ha_violation_subjects(const HaConfig *config, const HaPlacement *rule);
+
+/** ha_violation_running - those of them that run. Returns: (transfer full) HaViolationMember, which borrow from @view.
+ */
+GArray *ha_violation_running(const HaView *view, const HaPlacement *rule);
+
+/** ha_violation_members - the same for a rule that the leader restores: a hard affinity or anti-affinity, or a pending
+ * rule. None for any other, and none while one of its VMs is being started, stopped or moved. */
+GArray *ha_violation_members(const HaView *view, const HaPlacement *rule);
 
 /** ha_violation_of - Returns: (transfer full) how the member at @index violates the rule; NULL if it does not. */
-char *ha_violation_of(const HaConfig *config, const HaGroup *group, const GArray *members, guint index);
+char *ha_violation_of(const HaConfig *config, const HaPlacement *rule, const GArray *members, guint index);
 
-/** ha_violation - the same for the first member that does. */
-char *ha_violation(const HaView *view, const HaGroup *group);
+/** ha_violation_first - the same for the first member that does. */
+char *ha_violation_first(const HaConfig *config, const HaPlacement *rule, const GArray *members);
+
+/** ha_violation - ha_violation_first of ha_violation_members. */
+char *ha_violation(const HaView *view, const HaPlacement *rule);
 
 /** ha_violation_origin - the home host of one of @members whose drain or evacuation overrides the rules
  * (ha_override.h). Returns: borrowed, nullable. */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_capacity_model.h"
 #include "agent/core/plan/ha_loss.h"
@@ -157,8 +158,8 @@ HaCapacity *ha_capacity_check_site(const HaView *view, const char *site)
 {
     g_autoptr(GPtrArray) nodes = ha_site_nodes(view->config, site);
     g_assert(nodes->len > 0);
-    /* Rules that know no sites: Pacemaker recovers VMs that are kept apart by site in one site if it has to. */
-    HaRules *rules = ha_rules_new(view->config->groups);
+    HaRules *rules = ha_rules_of(view->config);
+    ha_rules_apart_by_host(rules); /* Pacemaker recovers VMs that are kept apart by site in one site if it has to */
     HaCapacity *capacity = check_hosts(view, rules, (const char *const *)nodes->pdata, nodes->len);
     capacity->site = g_strdup(site);
     return capacity;

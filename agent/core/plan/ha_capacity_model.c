@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_crowding.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/core/util/ha_sorted.h"
@@ -29,9 +30,13 @@ static gint by_size(gconstpointer a, gconstpointer b)
     return strcmp(x->vm->name, y->vm->name);
 }
 
-static gboolean has_hard_rule(const HaGroup *group)
+static gboolean has_hard_rule(const HaConfig *config, const HaConfigVm *vm)
 {
-    return ha_rules_hard_affinity(group) || (group && group->only_on->len && group->only_on_strength == HA_RULE_HARD);
+    HaPlacementIter iter = ha_rules_for(config, vm);
+    HA_EACH_PLACEMENT (rule, iter)
+        if (rule->strength == HA_RULE_HARD && rule->kind != HA_PLACEMENT_PREFER)
+            return TRUE;
+    return FALSE;
 }
 
 static void add_guest(Model *model, const HaConfigVm *vm)
@@ -43,8 +48,8 @@ static void add_guest(Model *model, const HaConfigVm *vm)
     Guest guest = {.vm = vm,
         .mem_mib = ha_view_vm_mem_mib(view, vm->name),
         .at = vm->pin ? node_index(view->config, vm->pin) : here,
-        .ruled = has_hard_rule(ha_config_find_group(view->config, vm->group)),
-        .bound = ha_rules_bound(ha_config_find_group(view->config, vm->group)),
+        .ruled = has_hard_rule(view->config, vm),
+        .bound = ha_rules_bond(view->config, vm),
         .seated = ha_seats_matter(needs),
         .tied = needs && needs->local_disk};
     if (guest.seated)
@@ -117,7 +122,7 @@ static gboolean others_allow(const Model *model, const Guest *guest, guint node,
 {
     const char *vm = guest->vm->name, *name = model->nodes[node].name;
     if (guest->ruled &&
-        (concession & VIOLATE_AFFINITY ? ha_rules_exclude(model->rules, guest->vm->group, name, ret_why)
+        (concession & VIOLATE_AFFINITY ? ha_rules_exclude(model->rules, vm, guest->vm->group, name, ret_why)
                                        : ha_rules_forbid(model->rules, vm, guest->vm->group, name, ret_why)))
         return FALSE;
     if (!guest->seated)
@@ -203,7 +208,7 @@ static guint pick(Model *model, guint guest, guint64 needed_mib, gboolean tightl
 static gboolean goes_along(const Model *model, const Guest *guest, const Guest *other)
 {
     return model->lost[other->at] && !other->placed && !other->tied &&
-           (other == guest || (guest->bound && g_strcmp0(other->vm->group, guest->vm->group) == 0));
+           (other == guest || (guest->bound && other->bound == guest->bound));
 }
 
 static void put(Model *model, Guest *guest, guint node)
@@ -211,15 +216,15 @@ static void put(Model *model, Guest *guest, guint node)
     model->free_mib[node] -= MIN(guest->mem_mib, model->free_mib[node]);
     guest->placed = TRUE;
     guest->to = node;
-    guest->violates =
-        guest->ruled && ha_rules_forbid(model->rules, guest->vm->name, guest->vm->group, model->nodes[node].name, NULL);
+    guest->violates = guest->ruled && ha_rules_violated(model->rules, guest->vm->name, guest->vm->group,
+                                          model->nodes[node].name, &guest->violated);
     tell(model, guest, model->nodes[node].name);
 }
 
 static gboolean takes_followers(Model *model, const Guest *guest, guint node)
 {
     for (guint i = 0; guest->bound && i < model->guests->len; i++)
-        if (goes_along(model, guest, guest_at(model, i)) && !allowed_fixed(model, i, node))
+        if (goes_along(model, guest, guest_at(model, i)) && !allowed(model, i, node, KEEP_ALL))
             return FALSE;
     return TRUE;
 }
@@ -360,7 +365,7 @@ static void add_down(Model *model, HaCapacityLoss *loss, const GArray *down)
 
 static HaCapacityVm *compromise_of(const Model *model, const Guest *guest)
 {
-    const HaGroup *group = ha_config_group_of(model->view->config, guest->vm);
+    g_autofree char *owner = guest->violates ? ha_placement_owner(&guest->violated) : NULL;
     HaCapacityVm *vm = g_new0(HaCapacityVm, 1);
     vm->vm = g_strdup(guest->vm->name);
     vm->mem_mib = guest->mem_mib;
@@ -370,13 +375,13 @@ static HaCapacityVm *compromise_of(const Model *model, const Guest *guest)
         vm->compromise = failing ? HA_COMPROMISE_FAILING : HA_COMPROMISE_DRAINED;
         vm->why = g_strdup_printf("would restart on %s, %s, because no other host can take it", node->node,
             failing ? "whose hardware is failing" : "which is being drained");
-    } else if (guest->bound) {
+    } else if (guest->violated.kind == HA_PLACEMENT_TOGETHER) {
         vm->compromise = HA_COMPROMISE_PARTS;
-        vm->why = g_strdup_printf("would run apart from other VMs of group %s", group->name);
+        vm->why = g_strdup_printf("would run apart from other VMs of %s", owner);
     } else {
-        vm->compromise = ha_group_apart_by_site(group) ? HA_COMPROMISE_SITE : HA_COMPROMISE_HOST;
-        vm->why = g_strdup_printf("would share a %s with another VM of group %s",
-            ha_group_apart_by_site(group) ? "site" : "host", group->name);
+        gboolean by_site = ha_placement_by_site(&guest->violated);
+        vm->compromise = by_site ? HA_COMPROMISE_SITE : HA_COMPROMISE_HOST;
+        vm->why = g_strdup_printf("would share a %s with another VM of %s", by_site ? "site" : "host", owner);
     }
     return vm;
 }

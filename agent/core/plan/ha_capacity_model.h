@@ -26,29 +26,30 @@ typedef struct {
 typedef struct {
     const HaConfigVm *vm;
     guint64 mem_mib;
-    guint at;        /* its node: where it goes, else where it is */
-    guint to;        /* of the packing at hand; NOWHERE: no place */
-    gboolean ruled;  /* a hard rule of its group may keep it off a node */
-    gboolean bound;  /* its group moves as one */
-    gboolean seated; /* its fixed ports or huge pages may keep it off a node that has others */
-    gboolean tied;   /* its host alone has its disk */
+    guint at;          /* its node: where it goes, else where it is */
+    guint to;          /* of the packing at hand; NOWHERE: no place */
+    gboolean ruled;    /* a hard rule may keep it off a node */
+    const char *bound; /* ha_rules_bond */
+    gboolean seated;   /* its fixed ports or huge pages may keep it off a node that has others */
+    gboolean tied;     /* its host alone has its disk */
     gboolean placed;
-    gboolean violates; /* of the packing at hand: it has its place against its group's hard affinity */
+    gboolean violates;    /* of the packing at hand: it has its place against a hard affinity or anti-affinity, */
+    HaPlacement violated; /* which is this one; borrows */
 } Guest;
 
 typedef struct {
     const HaView *view;
     Node *nodes;
     guint n_nodes;
-    GArray *guests;    /* Guest that would be recovered, the big ones first */
+    GArray *guests;      /* Guest that would be recovered, the big ones first */
     GArray *waiting_mib; /* guint64: of the VMs that are down already, and may start at any time */
     guint effort;        /* what is left for ha_crowding_is_possible */
-    guint8 *verdicts;  /* [guest * n_nodes + node] */
-    HaRules *rules;    /* with the VMs where the packing at hand has them, */
-    HaSeats *seats;    /* and so are these */
-    gboolean tells;    /* where they go is asked for */
-    gboolean *lost;    /* the set at hand */
-    guint64 *free_mib; /* the packing at hand */
+    guint8 *verdicts;    /* [guest * n_nodes + node] */
+    HaRules *rules;      /* with the VMs where the packing at hand has them, */
+    HaSeats *seats;      /* and so are these */
+    gboolean tells;      /* where they go is asked for */
+    gboolean *lost;      /* the set at hand */
+    guint64 *free_mib;   /* the packing at hand */
 } Model;
 
 /** ha_capacity_model_new - @rules: (transfer full), empty. */

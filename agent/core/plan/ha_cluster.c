@@ -5,6 +5,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_failback.h"
+#include "agent/core/plan/ha_apart.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_promises.h"
 #include "agent/core/model/ha_load.h"
@@ -19,7 +20,7 @@ typedef struct {
     HaCluster *cluster;
     GHashTable *sets;  /* what decides where a VM may run, as text -> set + 1 */
     GHashTable *apart; /* group -> number + 1 */
-    GHashTable *awaited; /* awaited_key: a VM of that anti-affinity group is about to run on that node */
+    GHashTable *awaited; /* awaited_key: a VM of that anti-affinity rule is about to run on that node */
     HaClusterLoad load;
     HaForecastCommon common;
     const HaLimits *limits;
@@ -135,17 +136,22 @@ static void add_bars(GString *text, const HaView *view, const HaConfigVm *vm)
     g_string_append_c(text, '\t');
 }
 
-/* Level load is not worth a VM's leaving the site that its group wants it in. */
-static gboolean keeps_site(const HaConfig *config, const HaGroup *group, const char *here, const char *there)
+/* Level load is not worth a VM's leaving the site that its rules want it in. */
+static gboolean keeps_site(const HaConfig *config, const HaConfigVm *vm, const char *here, const char *there)
 {
-    if (!group || !ha_group_names_sites(group) || ha_site_same(config, here, there))
+    HaPlacementIter iter = ha_rules_for(config, vm);
+    if (ha_site_same(config, here, there))
         return TRUE;
-    return !ha_group_apart_by_site(group) && (ha_rules_prefers(config, group, there) || !ha_rules_prefers(config, group, here));
+    HA_EACH_PLACEMENT (rule, iter)
+        if (ha_placement_by_site(rule) || (rule->kind == HA_PLACEMENT_PREFER && rule->sites->len &&
+                                              ha_rules_prefers(config, vm, here) && !ha_rules_prefers(config, vm, there)))
+            return FALSE;
+    return TRUE;
 }
 
-static char *awaited_key(const HaGroup *group, const char *node)
+static char *awaited_key(const HaPlacement *rule, const char *node)
 {
-    return g_strdup_printf("%s\t%s", group->name, node);
+    return g_strdup_printf("%d%s\t%s", rule->of_group, rule->name, node);
 }
 
 /* The problem has a migrating VM on its source, and a crashed or starting one nowhere. */
@@ -154,20 +160,26 @@ static void find_awaited(Builder *builder)
     const HaView *view = builder->cluster->view;
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        const HaGroup *group = ha_config_group_of(view->config, vm);
-        if (!group || group->affinity != HA_AFFINITY_APART)
+        if (!ha_rules_has(view->config, vm, HA_PLACEMENT_APART))
             continue;
         HaWhere where = ha_view_where(view, vm->name);
         const char *node = ha_promises_expected_on(view, vm, where);
-        if (node && g_strcmp0(node, where.node) != 0)
-            g_hash_table_add(builder->awaited, awaited_key(group, node));
+        HaPlacementIter iter = ha_rules_for(view->config, vm);
+        HA_EACH_PLACEMENT (rule, iter)
+            if (rule->kind == HA_PLACEMENT_APART && node && g_strcmp0(node, where.node) != 0)
+                g_hash_table_add(builder->awaited, awaited_key(rule, node));
     }
 }
 
-static gboolean is_awaited(const Builder *builder, const HaGroup *group, const char *node)
+static gboolean is_awaited(const Builder *builder, const HaConfigVm *vm, const char *node)
 {
-    g_autofree char *key = group ? awaited_key(group, node) : NULL;
-    return key && g_hash_table_contains(builder->awaited, key);
+    HaPlacementIter iter = ha_rules_for(builder->cluster->view->config, vm);
+    HA_EACH_PLACEMENT (rule, iter) {
+        g_autofree char *key = rule->kind == HA_PLACEMENT_APART ? awaited_key(rule, node) : NULL;
+        if (key && g_hash_table_contains(builder->awaited, key))
+            return TRUE;
+    }
+    return FALSE;
 }
 
 /* @confined: only the hosts of its site. */
@@ -176,6 +188,9 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     const HaView *view = builder->cluster->view;
     const HaGroup *group = ha_config_group_of(view->config, vm);
     g_autoptr(GString) key = g_string_new(group ? group->name : "");
+    const HaPlacedVm *placed = ha_placements_vm(view->config->placements, vm->name);
+    for (guint i = 0; placed && i < placed->rules->len; i++)
+        g_string_append_printf(key, "\n%s", ((const HaPlacement *)placed->rules->pdata[i])->name);
     g_string_append_c(key, '\t');
     add_strings(key, needs->storage);
     add_strings(key, needs->bridges);
@@ -188,7 +203,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
         key, "%s\t%s", cpu ? cpu : "", ha_ground_move_key(here ? ha_view_report(view, here) : NULL));
     const char *site = ha_site_of(view->config, here);
     if (builder->cluster->sets)
-        g_string_append_printf(key, "\t%s\t%d%d", site ? site : "", confined, ha_rules_prefers(view->config, group, here));
+        g_string_append_printf(key, "\t%s\t%d%d", site ? site : "", confined, ha_rules_prefers(view->config, vm, here));
     /* A failback would undo the move. A drain may still make room that way, since a failback waits for its end. */
     gboolean stays_preferred = builder->load != HA_CLUSTER_STATIC && !ha_failback_is_away(view->config, vm, here);
     g_string_append_printf(key, "\t%d", stays_preferred);
@@ -198,10 +213,10 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     guint32 set = ha_problem_add_set(builder->cluster->problem);
     for (guint32 node = 0; node < view->config->nodes->len; node++) {
         const char *name = ha_cluster_node(builder->cluster, node);
-        if (ha_rules_wants(group, name) && /* a soft wish for certain nodes is kept too: no plan of ours breaks it */
-            (confined ? ha_site_same(view->config, here, name) : keeps_site(view->config, group, here, name)) &&
+        if (ha_rules_wants(view->config, vm, name) && /* a soft wish for certain nodes is kept too: no plan of ours breaks it */
+            (confined ? ha_site_same(view->config, here, name) : keeps_site(view->config, vm, here, name)) &&
             !(stays_preferred && ha_failback_is_away(view->config, vm, name)) &&
-            !is_awaited(builder, group, name) && ha_place_allows(view, vm->name, name))
+            !is_awaited(builder, vm, name) && ha_place_allows(view, vm->name, name))
             ha_problem_allow(builder->cluster->problem, set, node);
     }
     g_hash_table_insert(builder->sets, g_strdup(key->str), GUINT_TO_POINTER(set + 1));
@@ -224,7 +239,8 @@ static guint32 apart_for(Builder *builder, const HaConfigVm *vm)
 static gboolean held_together(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
-    return group && ((group->affinity == HA_AFFINITY_TOGETHER && !vm->exempt) || group->evacuation == HA_EVACUATE_NEVER);
+    return (ha_rules_has(view->config, vm, HA_PLACEMENT_TOGETHER) && !vm->exempt) ||
+           (group && group->evacuation == HA_EVACUATE_NEVER);
 }
 
 /* ---- building ---- */
@@ -245,6 +261,7 @@ static void add_vm(Builder *builder, const HaConfigVm *known)
     vm->load = load_of(builder, known->name, vm->vcpus, &vm->variance);
     vm->cost = cost_of(builder, known, where.report, vm);
     vm->apart = apart_for(builder, known);
+    ha_apart_fill(cluster->problem, view->config, known, HA_RULE_SOFT, vm);
     vm->fixed = known->pin || !needs || (is_forecast(builder) && vm->variance <= 0) ||
                 ha_plan_movable(view, known->name, NULL) != HA_BLOCK_NONE || held_together(view, known);
     vm->nodes = vm->fixed ? HA_SOLVE_NONE : set_for(builder, known, needs, FALSE);
@@ -298,6 +315,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
     cluster->view = view;
     cluster->vms = g_ptr_array_new();
     cluster->problem = ha_problem_new(config->nodes->len, config->vms->len);
+    ha_apart_reserve(cluster->problem, config);
     cluster->sets = ha_sites_used(config) ? g_new0(guint32, 2 * (gsize)config->vms->len + 1) : NULL;
     if (is_forecast(&builder))
         learn_common(&builder);

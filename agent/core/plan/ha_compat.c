@@ -80,9 +80,7 @@ static void warn(Looker *looker, const char *vm, const HaNeeds *needs, const cha
     g_autoptr(GPtrArray) warnings = move.to ? ha_ground_warns_move(&move) : g_ptr_array_new();
     for (guint i = 0; i < warnings->len; i++)
         say(looker, HA_BLOCK_NONE, warnings->pdata[i], vm, node);
-    const HaConfig *config = looker->view->config;
-    const HaGroup *group = looker->vm ? ha_config_group_of(config, ha_config_find_vm(config, vm)) : NULL;
-    g_autofree char *outside = ha_rules_outside(group, vm, "would run on", node);
+    g_autofree char *outside = looker->vm ? ha_promises_against(looker->promises, vm, "would run on", node) : NULL;
     if (outside)
         say(looker, HA_BLOCK_NONE, outside, vm, node);
 }

@@ -99,8 +99,7 @@ static void count(HaContention *contention, guint32 vm, guint32 node, int sign)
     Node *on = &contention->nodes[node];
     on->demand = demand_with(contention, node, vm, sign);
     on->mem_mib = sign > 0 ? on->mem_mib + it->mem_mib : on->mem_mib - it->mem_mib;
-    if (it->apart != HA_SOLVE_NONE)
-        contention->apart_on[(gsize)it->apart * contention->problem->n_nodes + node] += (guint16)sign;
+    ha_solve_vm_count(it, &contention->apart_on[node], contention->problem->n_nodes, sign);
 }
 
 static void charge(HaContention *contention, guint32 node)
@@ -117,7 +116,7 @@ HaContention *ha_contention_new(const HaProblem *problem)
     contention->problem = problem;
     contention->at = g_new0(guint32, problem->n_vms + 1);
     contention->nodes = g_new0(Node, problem->n_nodes + 1);
-    contention->apart_on = g_new0(guint16, (gsize)problem->n_apart * problem->n_nodes + 1);
+    contention->apart_on = g_new0(guint16, ((gsize)problem->n_apart + 1) * problem->n_nodes);
     for (guint32 node = 0; node < problem->n_nodes; node++) {
         const HaSolveNode *it = &problem->nodes[node];
         Node *on = &contention->nodes[node];
@@ -225,7 +224,7 @@ gboolean ha_contention_may_go(const HaContention *contention, guint32 vm, guint3
     const HaSolveNode *node = &problem->nodes[to];
     return to != contention->at[vm] && node->takes && !node->leaves && node->cores &&
            contention->nodes[to].mem_mib + it->mem_mib <= node->mem_mib && ha_problem_allows(problem, vm, to) &&
-           (it->apart == HA_SOLVE_NONE || !contention->apart_on[(gsize)it->apart * problem->n_nodes + to]);
+           !ha_solve_vm_opponents(it, &contention->apart_on[to], problem->n_nodes);
 }
 
 gboolean ha_contention_overloads(const HaContention *contention, guint32 vm, guint32 to, HaResource resource)

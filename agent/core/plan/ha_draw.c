@@ -8,24 +8,14 @@
 #define SCORE_INFINITY 1000000
 
 /* Without a constraint, a running VM is not moved by any of these. */
-static gint other_scores(const HaConfig *config, const HaGroup *group, const HaConfigNode *node)
+static gint other_scores(const HaConfig *config, const HaConfigVm *vm, const HaConfigNode *node)
 {
-    gint score = node->health;
-
-    if (!group)
-        return score;
-    if (group->only_on->len && group->only_on_strength == HA_RULE_SOFT && ha_rules_wants(group, node->node))
-        score += HA_SCORE_ONLY_ON;
-    if ((group->prefer->len || group->prefer_site->len) && ha_rules_prefers(config, group, node->node))
-        score += group->prefer_strength == HA_RULE_HARD ? HA_SCORE_PREFER_HARD : HA_SCORE_PREFER;
-    return score;
+    return node->health + ha_rules_score(config, vm, node->node);
 }
 
-static gboolean is_eligible(const HaView *view, const HaConfigVm *vm, const HaGroup *group, const char *node)
+static gboolean is_eligible(const HaView *view, const HaConfigVm *vm, const char *node)
 {
-    gboolean excluded = group && group->only_on_strength == HA_RULE_HARD && !ha_rules_wants(group, node);
-
-    return !excluded && ha_bar_is_open(view, vm, node);
+    return !ha_rules_ban(view->config, vm, node) && ha_bar_is_open(view, vm, node);
 }
 
 /* Of the constraints that favor @to over @from. Returns: borrowed, nullable. */
@@ -50,17 +40,16 @@ HaDraw ha_draw_from(const HaView *view, const HaConfigVm *vm, const char *node)
 
     if (!at || ha_config_find_tie(vm->tied, node, view->now_s))
         return draw;
-    const HaGroup *group = ha_config_group_of(config, vm);
-    gint64 best = ha_bar_score(view, vm, node) + other_scores(config, group, at) + ha_rules_stickiness(group);
+    gint64 best = ha_bar_score(view, vm, node) + other_scores(config, vm, at) + ha_rules_stickiness(config, vm);
     if (ha_node_wish(at)->kind == HA_WISH_DRAIN) /* a return is planned before the drain has ended */
         best -= at->health;
     for (guint i = 0; i < config->nodes->len; i++) {
         const HaConfigNode *other = config->nodes->pdata[i];
-        if (other == at || !is_eligible(view, vm, group, other->node))
+        if (other == at || !is_eligible(view, vm, other->node))
             continue;
         const HaConfigTie *tie = ha_config_find_tie(vm->tied, other->node, view->now_s);
         const HaConfigTie *cause = tie ? tie : heaviest(view, vm, node, other->node);
-        gint64 score = tie ? SCORE_INFINITY : ha_bar_score(view, vm, other->node) + other_scores(config, group, other);
+        gint64 score = tie ? SCORE_INFINITY : ha_bar_score(view, vm, other->node) + other_scores(config, vm, other);
         if (cause && score > best) {
             best = score;
             draw = (HaDraw){other->node, cause};
@@ -87,7 +76,7 @@ HaBlock ha_draw_check(const HaView *view, const HaConfigVm *vm, const char *node
 const char *ha_draw_choose(const HaView *view, const char *name, const GPtrArray *candidates, const char *picked)
 {
     const HaConfigVm *vm = ha_config_find_vm(view->config, name);
-    gint64 best = ha_bar_score(view, vm, picked) + ha_rules_stickiness(ha_config_group_of(view->config, vm));
+    gint64 best = ha_bar_score(view, vm, picked) + ha_rules_stickiness(view->config, vm);
 
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_versions.h"
 #include "agent/core/plan/ha_promises_private.h"
@@ -211,7 +212,7 @@ static char *fit_text(const Asker *asker, const Rank *rank)
                                       : "";
     return g_strdup_printf("memory %" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %% full%s after migration%s%s",
         rank->mem_permille / 10, rank->mem_permille % 10, cpu, flaw,
-        !asker->exempt && (rank->cost.soft || rank->cost.site || rank->cost.hard) ? ", violates a preference of the VM's group" : "");
+        !asker->exempt && (rank->cost.soft || rank->cost.site || rank->cost.hard) ? ", violates a soft placement rule" : "");
 }
 
 /* The memory of the followers is part of the first VM's demand. */

@@ -28,6 +28,11 @@ static const HaGroup *group_of(const HaView *view, const char *vm)
     return known ? ha_config_find_group(view->config, known->group) : NULL;
 }
 
+static const char *bond_of(const HaView *view, const char *vm)
+{
+    return ha_rules_bond(view->config, ha_config_find_vm(view->config, vm));
+}
+
 gboolean ha_plan_can_leave(const HaView *view, const char *vm)
 {
     HaBlock block = ha_plan_movable(view, vm, NULL);
@@ -191,7 +196,8 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
     move->reason = builder->reason;
     move->mem_mib = ha_view_vm_mem_mib(builder->view, vm);
     const HaGroup *group = group_of(builder->view, vm);
-    move->exempt = group && ha_config_find_vm(builder->view->config, vm)->exempt;
+    const HaConfigVm *known = ha_config_find_vm(builder->view->config, vm);
+    move->exempt = known && known->exempt;
     gboolean evacuates = group && builder->reason == HA_REASON_DRAIN;
     gboolean may_restart = evacuates ? ha_plan_may_restart(builder->view, vm, builder->permit) : ha_permit_restart(builder->permit, vm);
     g_autofree char *detail = NULL;
@@ -254,11 +260,11 @@ static void place_first(
 {
     g_autoptr(GPtrArray) followers = g_ptr_array_new();
     guint64 mem_mib = 0;
-    const HaGroup *group = ha_plan_bound(builder->view, first->vm);
+    const char *group = ha_plan_bound(builder->view, first->vm);
     for (guint i = 0; group && i < line->len; i++) {
         const HaPlanMove *move = line->pdata[i];
         gboolean follows = move->block == HA_BLOCK_NONE || move->block == HA_BLOCK_NO_TARGET;
-        if (move == first || move->to || !follows || group_of(builder->view, move->vm) != group)
+        if (move == first || move->to || !follows || bond_of(builder->view, move->vm) != group)
             continue;
         mem_mib += move->mem_mib;
         g_ptr_array_add(followers, move->vm);
@@ -269,11 +275,11 @@ static void place_first(
     ha_promises_lead(promises, NULL);
 }
 
-static const HaPlanMove *blocked_of(const Builder *builder, const HaPlan *plan, const HaGroup *group)
+static const HaPlanMove *blocked_of(const Builder *builder, const HaPlan *plan, const char *group)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
-        if (move->block != HA_BLOCK_NONE && group_of(builder->view, move->vm) == group)
+        if (move->block != HA_BLOCK_NONE && bond_of(builder->view, move->vm) == group)
             return move;
     }
     return NULL;
@@ -284,7 +290,7 @@ static void block_parted(const Builder *builder, HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         HaPlanMove *move = plan->moves->pdata[i];
-        const HaGroup *group = ha_plan_bound(builder->view, move->vm);
+        const char *group = ha_plan_bound(builder->view, move->vm);
         const HaPlanMove *other = group ? blocked_of(builder, plan, group) : NULL;
         if (!other || move->block != HA_BLOCK_NONE)
             continue;
@@ -302,8 +308,8 @@ static void lift(const Builder *builder, const GPtrArray *line, HaPromises *prom
 {
     for (guint i = 0; i < line->len; i++) {
         const HaPlanMove *move = line->pdata[i];
-        const HaGroup *group = group_of(builder->view, move->vm);
-        gboolean soft = group && group->affinity_strength == HA_RULE_SOFT;
+        const HaConfig *config = builder->view->config;
+        gboolean soft = !ha_rules_hard_affinity(config, ha_config_find_vm(config, move->vm));
         if (move->block == HA_BLOCK_NONE && (!move->to || soft))
             ha_promises_move(promises, move->vm, NULL);
     }
@@ -372,24 +378,37 @@ static guint place_anew(const Builder *builder, HaPlan *plan, GHashTable *aims, 
     return place_all(&anew, plan, room, NULL);
 }
 
+typedef struct {
+    const Builder *builder;
+    HaPlan *plan;
+    guint without; /* VMs that find no place without room */
+} Trial;
+
+static gboolean room_helps(const GPtrArray *room, GHashTable *aims, gboolean whole, gpointer data)
+{
+    const Trial *trial = data;
+    guint chosen = place_anew(trial->builder, trial->plan, NULL, room);
+    guint aimed = chosen ? place_anew(trial->builder, trial->plan, aims, room) : 0;
+    if (aimed > chosen)
+        place_anew(trial->builder, trial->plan, NULL, room);
+    return MIN(chosen, aimed) < (whole ? 1 : trial->without);
+}
+
 /* Somebody fits nowhere, each having chosen for itself: perhaps all fit when their places are sought together; or when
  * others make room, again each for itself, or together. Returns: (transfer full) the others' moves; NULL. */
 static GPtrArray *place_together(const Builder *builder, HaPlan *plan, guint without)
 {
+    g_autoptr(GPtrArray) stuck = g_ptr_array_new();
+    for (guint i = 0; i < plan->moves->len; i++)
+        if (((const HaPlanMove *)plan->moves->pdata[i])->block == HA_BLOCK_NO_TARGET)
+            g_ptr_array_add(stuck, ((const HaPlanMove *)plan->moves->pdata[i])->vm);
     g_autoptr(GHashTable) together = ha_plan_together(builder->view, plan, builder->tried);
     if (together && !place_anew(builder, plan, together, NULL))
         return NULL;
-    g_autoptr(GHashTable) aims = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    g_autoptr(GPtrArray) room =
-        builder->several ? NULL : ha_plan_room(builder->view, builder->limits, plan->node, aims);
-    if (room) {
-        guint chosen = place_anew(builder, plan, NULL, room);
-        guint aimed = chosen ? place_anew(builder, plan, aims, room) : 0;
-        if (aimed > chosen)
-            place_anew(builder, plan, NULL, room);
-        if (MIN(chosen, aimed) < without)
-            return g_steal_pointer(&room);
-    }
+    const HaRoomSought sought = {plan->node, stuck, room_helps, &(Trial){builder, plan, without}};
+    GPtrArray *room = builder->several ? NULL : ha_plan_room(builder->view, builder->limits, &sought);
+    if (room)
+        return room;
     place_anew(builder, plan, builder->aims, NULL);
     if (ha_plan_setback_yield(builder->view, builder->limits, plan))
         place_anew(builder, plan, builder->aims, NULL);
@@ -566,6 +585,8 @@ HaPlan *ha_plan_migrate(const HaView *view, const HaLimits *limits, const char *
     HaPlan *plan = ha_plan_new(NULL);
     g_ptr_array_add(plan->moves, new_move(&builder, vm, where.node ? where.node : ""));
     finish(&builder, plan, to);
-    plan->why = ha_rules_outside(group_of(view, vm), vm, "will run on", ((HaPlanMove *)plan->moves->pdata[0])->to);
+    g_autoptr(HaPromises) promises = ha_promises_new();
+    ha_promises_obey(promises, view);
+    plan->why = ha_promises_against(promises, vm, "will run on", ((HaPlanMove *)plan->moves->pdata[0])->to);
     return plan;
 }

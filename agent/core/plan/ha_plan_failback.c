@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_plan_failback.h"
 
+#include "agent/core/model/ha_failback.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_coupling.h"
 #include "agent/core/plan/ha_draw.h"
@@ -11,12 +13,15 @@
 GPtrArray *ha_plan_failback_unit(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
+    const char *bond = ha_rules_bond(view->config, vm);
     GPtrArray *unit = g_ptr_array_new();
 
     g_ptr_array_add(unit, (gpointer)vm);
-    for (guint i = 0; group->affinity == HA_AFFINITY_TOGETHER && i < view->config->vms->len; i++) {
+    for (guint i = 0; (bond || group->affinity == HA_AFFINITY_TOGETHER) && i < view->config->vms->len; i++) {
         HaConfigVm *other = view->config->vms->pdata[i];
-        if (other != vm && ha_config_group_of(view->config, other) == group && ha_view_where(view, other->name).node)
+        gboolean follows =
+            bond ? ha_rules_bond(view->config, other) == bond : ha_config_group_of(view->config, other) == group;
+        if (other != vm && follows && ha_view_where(view, other->name).node)
             g_ptr_array_add(unit, other);
     }
     return unit;
@@ -34,9 +39,9 @@ static char *obstacle_of(const HaView *view, const HaConfigVm *vm, const HaPlanM
         block = ha_draw_check(view, vm, move->to, &detail);
     if (block != HA_BLOCK_NONE)
         return ha_block_words(block, detail, vm->name, move->to, &remedy);
-    const char *rule = ha_rules_discourage(promises->rules, vm->name, vm->group, move->to);
-    if (rule)
-        return g_strdup_printf("that would violate the soft %s of its group", rule);
+    g_autofree char *rules = ha_rules_discourage(promises->rules, vm->name, vm->group, move->to);
+    if (rules)
+        return g_strdup_printf("that would violate %s", rules);
     if (ha_bar_score(view, vm, move->to) < ha_bar_score(view, vm, move->from))
         return g_strdup_printf("a location constraint favors %s", move->from);
     /* The other VM would follow, and perhaps fail back in turn. */
@@ -56,6 +61,11 @@ static HaPlan *gather(
     for (guint i = 0; i < unit->len; i++) {
         const HaConfigVm *vm = unit->pdata[i];
         const char *from = ha_view_where(view, vm->name).node;
+        if (ha_failback_is_away(view->config, vm, to)) { /* the two would take turns for ever */
+            g_ptr_array_add(
+                obstacles, g_strdup_printf("%s has to run on the same host, but does not prefer %s", vm->name, to));
+            return NULL;
+        }
         if (g_str_equal(from, to))
             continue;
         HaPlanMove *move = ha_plan_move_new(vm->name, from);
@@ -70,8 +80,8 @@ static HaPlan *gather(
             g_ptr_array_add(obstacles, g_strdup_printf("%s cannot migrate to %s: %s", vm->name, to, why));
             return NULL;
         }
-        move->detail =
-            g_strdup_printf("%s is a preferred host of group %s", to, ha_config_group_of(view->config, vm)->name);
+        move->detail = g_strdup_printf(
+            "%s is a preferred host of group %s", to, ha_config_group_of(view->config, unit->pdata[0])->name);
         ha_plan_foresee(view, limits, move);
         ha_promises_add(promises, to, move->mem_mib);
     }

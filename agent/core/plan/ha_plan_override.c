@@ -14,12 +14,9 @@ typedef struct {
     GHashTable *tried; /* nullable */
 } Failures;
 
-static const HaGroup *ruled_group(const HaView *view, const char *vm)
+static gboolean is_ruled(const HaView *view, const char *vm)
 {
-    const HaConfigVm *known = view->config ? ha_config_find_vm(view->config, vm) : NULL;
-    const HaGroup *group = known ? ha_config_find_group(view->config, known->group) : NULL;
-
-    return ha_rules_hard_affinity(group) ? group : NULL;
+    return ha_rules_hard_affinity(view->config, ha_config_find_vm(view->config, vm));
 }
 
 /* ---- who is exempt ---- */
@@ -45,7 +42,7 @@ static gboolean fails_again(const Failures *failures, const HaPlanMove *move)
            ha_plan_setback(failures->limits, move->vm).failures >= FAILURES_MIN;
 }
 
-static void exempt_group(HaSuppose *suppose, const HaView *view, const HaPlan *plan, const HaGroup *group)
+static void exempt_group(HaSuppose *suppose, const HaView *view, const HaPlan *plan, const char *group)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const char *vm = ((const HaPlanMove *)plan->moves->pdata[i])->vm;
@@ -62,12 +59,13 @@ static HaSuppose *suppose_exempt(
 
     for (guint i = 0; i < strict->moves->len; i++) {
         const HaPlanMove *move = strict->moves->pdata[i];
-        const HaGroup *group = ruled_group(view, move->vm);
-        if (!group || !(lacks_target(move) || restarts_instead(view, move) || fails_again(failures, move)) ||
+        const char *group = ha_rules_bond(view->config, ha_config_find_vm(view->config, move->vm));
+        if (!is_ruled(view, move->vm) ||
+            !(lacks_target(move) || restarts_instead(view, move) || fails_again(failures, move)) ||
             ha_override_asked(view->config, move->from, permit) == HA_OVERRIDE_NONE)
             continue;
         suppose = suppose ? suppose : ha_suppose_new(view);
-        if (ha_rules_bound(group))
+        if (group)
             exempt_group(suppose, view, strict, group);
         else
             ha_suppose_exempt(suppose, move->vm);
@@ -145,23 +143,23 @@ static gboolean is_preferred(const Failures *failures, const HaPlan *relaxed, co
 /* ---- what the plan says ---- */
 
 /* @failed: a placement keeps the rule, but the migrations to it have failed. */
-static void say_override(const HaView *view, HaPlanMove *move, HaOverride override, gboolean failed)
+static void say_override(const HaPlacement *overridden, HaPlanMove *move, HaOverride override, gboolean failed)
 {
-    g_autofree char *rule = ha_rules_affinity_text(ruled_group(view, move->vm));
+    g_autofree char *rule = ha_placement_title(overridden);
     g_autofree char *cause = ha_override_cause(override, move->from), *choice = move->detail;
 
     move->detail = g_strdup_printf("overrides %s, because %s and %s; %s", rule,
         failed ? "the migrations that keep it have failed" : "no placement keeps it", cause, choice);
 }
 
-/* Returns: (transfer full) the rules, with the VMs of @group where they are after @plan. */
-static HaRules *rules_after(const HaView *view, const HaPlan *plan, const HaGroup *group)
+/* Returns: (transfer full) the rules, with the VMs where they are after @plan. */
+static HaRules *rules_after(const HaView *view, const HaPlan *plan)
 {
     HaRules *rules = ha_rules_of(view->config);
 
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        if (g_strcmp0(vm->group, group->name) != 0)
+        if (!ha_rules_hard_affinity(view->config, vm))
             continue;
         const HaPlanMove *move = find_move(plan, vm->name);
         ha_rules_put(rules, vm->name, vm->group, ha_promises_expected_on(view, vm, ha_view_where(view, vm->name)));
@@ -180,11 +178,11 @@ static void say_overrides(const HaView *view, HaPlan *plan, const HaPlan *strict
             move->exempt && move->to ? ha_override_asked(view->config, move->from, permit) : HA_OVERRIDE_NONE;
         if (override == HA_OVERRIDE_NONE)
             continue;
-        const HaGroup *group = ruled_group(view, move->vm);
-        g_autoptr(HaRules) rules = rules_after(view, plan, group);
+        HaPlacement rule;
+        g_autoptr(HaRules) rules = rules_after(view, plan);
         const HaPlanMove *kept = plan == strict ? NULL : find_move(strict, move->vm);
-        if (ha_rules_forbid(rules, move->vm, group->name, move->to, NULL))
-            say_override(view, move, override, kept && kept->to && kept->mode == move->mode);
+        if (ha_rules_violated(rules, move->vm, ha_config_find_vm(view->config, move->vm)->group, move->to, &rule))
+            say_override(&rule, move, override, kept && kept->to && kept->mode == move->mode);
     }
 }
 
@@ -233,8 +231,11 @@ HaPlan *ha_plan_override(const HaView *view, const HaLimits *limits, const GPtrA
 
 void ha_plan_override_part(const HaView *view, HaPlanMove *move, HaOverride override)
 {
+    HaPlacement rule;
+
     move->exempt = TRUE;
-    say_override(view, move, override, FALSE);
+    if (ha_rules_binding(view->config, ha_config_find_vm(view->config, move->vm), &rule))
+        say_override(&rule, move, override, FALSE);
 }
 
 /* ---- one VM, for displays ---- */
@@ -251,24 +252,31 @@ static gboolean has_exempt_target(const HaView *view, const char *vm)
 /* VMs that have to stay together with @vm, and run beside it, leave with it. */
 static HaBlock strict_block(const HaView *view, const char *vm, const char *node)
 {
-    const HaGroup *group = ha_plan_bound(view, vm);
+    const char *group = ha_plan_bound(view, vm);
     gboolean copies = group && ha_node_wish(ha_config_find_node(view->config, node))->copies;
     g_autoptr(HaPromises) promises = ha_promises_new();
+    g_autoptr(GPtrArray) followers = g_ptr_array_new();
     guint64 followers_mib = 0;
 
     ha_promises_obey(promises, view);
     for (guint i = 0; group && i < view->config->vms->len; i++) {
         const HaConfigVm *other = view->config->vms->pdata[i];
-        if (g_str_equal(other->name, vm) || g_strcmp0(other->group, group->name) != 0 || ha_config_vm_to(other) ||
+        if (g_str_equal(other->name, vm) || ha_rules_bond(view->config, other) != group || ha_config_vm_to(other) ||
             !ha_view_is_on(view, other, node))
             continue;
-        if (ha_plan_movable_with(view, other->name, copies, NULL) != HA_BLOCK_NONE)
+        if (ha_plan_movable_with(view, other->name, copies, NULL) != HA_BLOCK_NONE ||
+            ha_config_group_of(view->config, other)->evacuation == HA_EVACUATE_NEVER)
             return HA_BLOCK_TOGETHER;
+        g_ptr_array_add(followers, other->name);
         followers_mib += ha_view_vm_mem_mib(view, other->name);
         ha_promises_move(promises, other->name, NULL);
     }
     ha_promises_demand(promises, followers_mib);
-    return ha_place_any(view, vm, promises) ? HA_BLOCK_NONE : HA_BLOCK_NO_TARGET;
+    if (!ha_place_any(view, vm, promises))
+        return HA_BLOCK_NO_TARGET;
+    ha_promises_move(promises, vm, NULL);
+    ha_promises_lead(promises, followers);
+    return !followers->len || ha_place_pick(view, vm, promises, NULL, NULL) ? HA_BLOCK_NONE : HA_BLOCK_TOGETHER;
 }
 
 HaBlock ha_plan_override_block(const HaView *view, const char *vm, const char *node)
@@ -280,7 +288,7 @@ HaBlock ha_plan_override_block(const HaView *view, const char *vm, const char *n
 
 char *ha_plan_override_way_out(const HaView *view, const char *vm)
 {
-    const char *here = ruled_group(view, vm) ? ha_view_where(view, vm).node : NULL;
+    const char *here = is_ruled(view, vm) ? ha_view_where(view, vm).node : NULL;
     const HaConfigNode *node = here ? ha_config_find_node(view->config, here) : NULL;
 
     if (!node || ha_node_wish(node)->kind != HA_WISH_DRAIN || !has_exempt_target(view, vm) ||

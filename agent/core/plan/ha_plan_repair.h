@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_plan_repair - live migrations that restore a group's hard affinity or anti-affinity (ha_violation.h). Pure. */
+/* ha_plan_repair - live migrations that restore a hard placement rule (ha_violation.h). Pure. */
 #ifndef HA_PLAN_REPAIR_H
 #define HA_PLAN_REPAIR_H
 
@@ -9,13 +9,18 @@
 #define HA_REPAIR_BY "group-rule"
 
 /**
- * ha_plan_repair - for anti-affinity, the move of the smallest VM that has a target. For affinity, the moves that bring
+ * ha_plan_repair - for anti-affinity, the move of the smallest VM that has a target, with the VMs that it is bound to.
+ * For a pending rule about hosts, that of the first. For affinity, the moves that bring
  * the whole group onto one host with the least memory to copy; they all begin together. VMs that
  * return to their home host are preferred. A VM that waits for a retry is passed over, so that another one is tried.
  * @tried: nullable, vm -> GPtrArray of nodes that are its last choice.
  * Returns: (transfer full); NULL if the rule holds, or if no live migration can restore it now.
  */
-HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaGroup *group, GHashTable *tried);
+HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaPlacement *rule, GHashTable *tried);
+
+/** ha_plan_repair_all - all such steps, one after the other, until the hard @rule holds.
+ * @ret_left: (transfer full) the violation that remains; NULL if none does. Returns: (transfer full). */
+HaPlan *ha_plan_repair_all(const HaView *view, const HaLimits *limits, const HaPlacement *rule, char **ret_left);
 
 /**
  * ha_plan_repair_obstacle - what keeps one VM from a host that would restore the rule: the VM's own state, or a
@@ -24,6 +29,6 @@ HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaGroup
  * Returns: (transfer full); NULL if there is no such obstacle.
  */
 char *ha_plan_repair_obstacle(
-    const HaView *view, const HaGroup *group, const GArray *members, guint index, char **ret_remedy);
+    const HaView *view, const HaPlacement *rule, const GArray *members, guint index, char **ret_remedy);
 
 #endif

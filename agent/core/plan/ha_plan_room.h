@@ -5,13 +5,21 @@
 
 #include "agent/core/plan/ha_plan.h"
 
+typedef struct {
+    const char *node;       /* that is emptied */
+    const GPtrArray *stuck; /* char*: its VMs that have no target */
+    /* Judges a proposal. @aims: vm -> node, where the VMs of the node go then. @whole: all of them must
+     * have a target; otherwise an opponent could be sent to and fro for VMs that take turns. */
+    gboolean (*helps)(const GPtrArray *room, GHashTable *aims, gboolean whole, gpointer data);
+    gpointer data;
+} HaRoomSought;
+
 /**
- * ha_plan_room - what has to move elsewhere before all of @node's VMs fit. Memory and rules count, load does not. VMs
+ * ha_plan_room - what has to move elsewhere before the node's VMs fit. Memory and rules count, load does not. VMs
  * whose group is never balanced stay.
- * @ret_aims: vm -> node (g_free both): added to, where @node's VMs go then.
  * Returns: (transfer full) HaPlanMove*, of reason balance, in order, each in a wave of its own from 1 on; NULL when
  * nothing helps.
  */
-GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const char *node, GHashTable *ret_aims);
+GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const HaRoomSought *sought);
 
 #endif

@@ -35,7 +35,7 @@ static gboolean is_held(const HaLimits *limits, const HaPlanMove *move)
            ha_plan_setback(limits, move->vm).waits;
 }
 
-static gboolean is_group_held(const HaView *view, const HaLimits *limits, const HaPlan *plan, const HaGroup *group)
+static gboolean is_group_held(const HaView *view, const HaLimits *limits, const HaPlan *plan, const char *group)
 {
     for (guint i = 0; group && i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];

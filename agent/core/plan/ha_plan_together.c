@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/plan/ha_apart.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/plan/ha_solve.h"
 #include "agent/core/util/ha_sorted.h"
@@ -69,25 +70,28 @@ static guint32 apart_for(Sought *sought, const char *vm)
         return HA_SOLVE_NONE;
     for (guint32 i = 0; i < sought->apart->len; i++)
         if (sought->apart->pdata[i] == group->name)
-            return i;
+            return sought->problem->n_apart + i;
     g_ptr_array_add(sought->apart, group->name);
-    return sought->apart->len - 1;
+    return sought->problem->n_apart + sought->apart->len - 1;
 }
 
 static void fill_vms(Sought *sought, GHashTable *tried)
 {
+    const HaConfig *config = sought->view->config;
+    ha_apart_reserve(sought->problem, config);
     for (guint32 i = 0; i < sought->moves->len; i++) {
         const HaPlanMove *move = sought->moves->pdata[i];
         HaSolveVm *vm = &sought->problem->vms[i];
         const GPtrArray *failed = tried ? g_hash_table_lookup(tried, move->vm) : NULL;
         vm->mem_mib = vm->load = vm->cost = move->mem_mib;
         vm->apart = apart_for(sought, move->vm);
+        ha_apart_fill(sought->problem, config, ha_config_find_vm(config, move->vm), HA_RULE_HARD, vm);
         vm->nodes = ha_problem_add_set(sought->problem);
         ha_promises_start(sought->promises, move->mode == HA_MOVE_RESTART);
         if (!allow(sought, move, vm->nodes, failed) && failed)
             allow(sought, move, vm->nodes, NULL);
     }
-    sought->problem->n_apart = sought->apart->len;
+    sought->problem->n_apart += sought->apart->len;
 }
 
 /* Returns: (transfer full) NULL when there is no place for all. */

@@ -5,11 +5,10 @@
 
 #include "agent/core/model/ha_rules.h"
 
-const HaGroup *ha_plan_bound(const HaView *view, const char *vm)
+const char *ha_plan_bound(const HaView *view, const char *vm)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
-    const HaGroup *group = known && !known->exempt ? ha_config_find_group(view->config, known->group) : NULL;
-    return ha_rules_bound(group) ? group : NULL;
+    return known && !known->exempt ? ha_rules_bond(view->config, known) : NULL;
 }
 
 /* Small ones first: they never wait behind a big one. Then those that are stopped and started: they wait for whatever
@@ -54,7 +53,7 @@ static HaPlanMove *at(const Filler *filler, guint index)
     return filler->plan->moves->pdata[index];
 }
 
-static gboolean in_group(const Filler *filler, guint index, const HaGroup *group)
+static gboolean in_group(const Filler *filler, guint index, const char *group)
 {
     return ha_plan_bound(filler->view, at(filler, index)->vm) == group;
 }
@@ -106,7 +105,7 @@ static void make_room(Filler *filler, guint n, const HaPlanMove *move)
 }
 
 /* Its VMs, if the one at @last is the last of them. */
-static void put_group(Filler *filler, guint last, const HaGroup *group)
+static void put_group(Filler *filler, guint last, const char *group)
 {
     guint n = 1;
     for (guint i = last + 1; i < filler->n; i++)
@@ -129,7 +128,7 @@ void ha_plan_waves(HaPlan *plan, const HaView *view, const HaLimits *limits)
         filler.n++;
     plan->n_blocked += plan->moves->len - filler.n;
     for (guint i = 0; i < filler.n; i++) {
-        const HaGroup *group = ha_plan_bound(view, at(&filler, i)->vm);
+        const char *group = ha_plan_bound(view, at(&filler, i)->vm);
         if (group) {
             put_group(&filler, i, group);
             continue;
@@ -144,7 +143,7 @@ gboolean ha_plan_returns(const HaView *view, const HaConfigVm *vm, const char *n
 {
     if (g_strcmp0(vm->home, node) == 0)
         return TRUE;
-    const HaGroup *group = vm->wanted_running ? ha_plan_bound(view, vm->name) : NULL;
+    const char *group = vm->wanted_running ? ha_plan_bound(view, vm->name) : NULL;
     const HaConfigNode *home = vm->home ? ha_config_find_node(view->config, vm->home) : NULL;
     if (home && (ha_node_wish(home)->kind == HA_WISH_RETURN || ha_node_wish(home)->resumes))
         return FALSE; /* two returns must not move it at once */

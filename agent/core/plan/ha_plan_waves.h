@@ -18,8 +18,8 @@
  */
 void ha_plan_waves(HaPlan *plan, const HaView *view, const HaLimits *limits);
 
-/** ha_plan_bound - the group of @vm, when it goes to one node, all or none (hard together); else NULL. */
-const HaGroup *ha_plan_bound(const HaView *view, const char *vm);
+/** ha_plan_bound - ha_rules_bond of @vm, unless it is exempt: the VMs with the same pointer go to one node, all or none. */
+const char *ha_plan_bound(const HaView *view, const char *vm);
 
 /** ha_plan_returns - does @vm take part in a return to @node? It does if that is its home, or the home of a VM that it
  * has to stay together with and that runs elsewhere. */

@@ -7,6 +7,7 @@ HaProblem *ha_problem_new(guint n_nodes, guint n_vms)
     problem->n_nodes = n_nodes;
     problem->n_vms = n_vms;
     problem->words = (n_nodes + 63) / 64;
+    problem->lists = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     problem->nodes = g_new0(HaSolveNode, n_nodes + 1);
     problem->vms = g_new0(HaSolveVm, n_vms + 1);
     for (guint i = 0; i < n_nodes; i++)
@@ -23,7 +24,27 @@ void ha_problem_free(HaProblem *problem)
     g_free(problem->nodes);
     g_free(problem->vms);
     g_free(problem->sets);
+    g_ptr_array_unref(problem->lists);
     g_free(problem);
+}
+
+const guint32 *ha_problem_keep_numbers(HaProblem *problem, GArray *numbers)
+{
+    guint32 end = HA_SOLVE_NONE;
+    if (!numbers->len)
+        return NULL;
+    g_array_append_val(numbers, end);
+    g_ptr_array_add(problem->lists, g_array_ref(numbers));
+    return &g_array_index(numbers, guint32, 0);
+}
+
+gint ha_solve_vm_opposes(const HaSolveVm *vm, const HaSolveVm *other)
+{
+    gint n = vm->apart != HA_SOLVE_NONE && vm->apart == other->apart;
+    for (const guint32 *avoided = vm->avoids; avoided && *avoided != HA_SOLVE_NONE; avoided++)
+        for (const guint32 *joined = other->joins; joined && *joined != HA_SOLVE_NONE; joined++)
+            n += *avoided == *joined;
+    return n;
 }
 
 guint32 ha_problem_add_set(HaProblem *problem)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_promises_private.h"
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/util/ha_sorted.h"
 
@@ -189,9 +190,8 @@ void ha_promises_obey(HaPromises *promises, const HaView *view)
     promises->seats = ha_seats_new();
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        const HaGroup *group = ha_config_find_group(view->config, vm->group);
         const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
-        gboolean has_rules = group && group->affinity != HA_AFFINITY_NONE;
+        gboolean has_rules = ha_rules_relate(view->config, vm);
         if (!has_rules && !ha_seats_matter(needs))
             continue;
         HaWhere where = ha_view_where(view, vm->name);
@@ -201,11 +201,11 @@ void ha_promises_obey(HaPromises *promises, const HaView *view)
             continue;
         ha_rules_put(promises->rules, vm->name, vm->group, ha_promises_expected_on(view, vm, where));
         if (vm->exempt)
-            ha_rules_exempt(promises->rules, vm->name, vm->group);
+            ha_rules_exempt(promises->rules, vm->name);
         if (!vm->pin && where.incoming && where.node)
-            ha_rules_leaving(promises->rules, vm->name, vm->group, where.node); /* Pacemaker moves it, by itself */
+            ha_rules_leaving(promises->rules, vm->name, where.node); /* Pacemaker moves it, by itself */
         else if (vm->mark.id && g_strcmp0(where.node, vm->mark.from) == 0)
-            ha_rules_leaving(promises->rules, vm->name, vm->group, where.node);
+            ha_rules_leaving(promises->rules, vm->name, where.node);
     }
 }
 
@@ -228,7 +228,14 @@ void ha_promises_move(HaPromises *promises, const char *vm, const char *node)
 
 void ha_promises_exempt(HaPromises *promises, const char *vm)
 {
-    ha_rules_exempt(promises->rules, vm, group_of(promises->view, vm));
+    ha_rules_exempt(promises->rules, vm);
+}
+
+char *ha_promises_against(const HaPromises *promises, const char *vm, const char *verb, const char *node)
+{
+    g_autofree char *rules =
+        node && promises->rules ? ha_rules_discourage(promises->rules, vm, group_of(promises->view, vm), node) : NULL;
+    return rules ? g_strdup_printf("%s %s %s, against %s", vm, verb, node, rules) : NULL;
 }
 
 void ha_promises_lead(HaPromises *promises, const GPtrArray *followers)

@@ -39,6 +39,9 @@ void ha_promises_spare(HaPromises *promises, const HaView *view, const char *lea
 void ha_promises_move(HaPromises *promises, const char *vm, const char *node);
 /** ha_promises_exempt - its group's hard affinity keeps @vm off no node. After ha_promises_obey. */
 void ha_promises_exempt(HaPromises *promises, const char *vm);
+/** ha_promises_against - the soft rules that @vm on @node (nullable) would violate, after ha_promises_obey.
+ * @verb: "will run on". Returns: (transfer full) a sentence; NULL if there are none. */
+char *ha_promises_against(const HaPromises *promises, const char *vm, const char *verb, const char *node);
 /** ha_promises_demand - the next picks have to find room for so much more: VMs that have to follow. 0: none. */
 void ha_promises_demand(HaPromises *promises, guint64 mem_mib);
 

@@ -51,6 +51,9 @@ typedef struct {
     guint32 node;   /* where it is; HA_SOLVE_NONE: to be placed */
     guint32 nodes;  /* which of the node sets may run it (ha_problem_node_set); HA_SOLVE_NONE: any */
     guint32 apart;  /* hard: no two VMs with this number on one node; HA_SOLVE_NONE: none */
+    /* More such numbers, in lists that end with HA_SOLVE_NONE; nullable. It goes to no node that has a VM which joins
+     * a number that it avoids. */
+    const guint32 *joins, *avoids;
     guint64 cost;   /* of moving it: MiB that have to be sent, repeats of dirtied pages included: mem_mib or more */
     gboolean fixed; /* may not be moved */
     HaSolveUse use[HA_RESOURCES];
@@ -63,12 +66,38 @@ typedef struct {
     guint n_apart; /* numbers 0..n_apart-1 are in use */
     guint n_sets, words;
     guint64 *sets; /* bit sets of nodes, a set every `words` words */
+    GPtrArray *lists; /* what the VMs' joins and avoids point into */
 } HaProblem;
+
+/* Anti-affinity. @counts: [number * stride], the VMs on one node. */
+
+static inline void ha_solve_vm_count(const HaSolveVm *vm, guint16 *counts, gsize stride, gint sign)
+{
+    if (vm->apart != HA_SOLVE_NONE)
+        counts[vm->apart * stride] += (guint16)sign;
+    for (const guint32 *number = vm->joins; number && *number != HA_SOLVE_NONE; number++)
+        counts[*number * stride] += (guint16)sign;
+}
+
+/** ha_solve_vm_opponents - how often that node has a VM that @vm has to be apart from. */
+static inline gint ha_solve_vm_opponents(const HaSolveVm *vm, const guint16 *counts, gsize stride)
+{
+    gint n = vm->apart == HA_SOLVE_NONE ? 0 : counts[vm->apart * stride];
+    for (const guint32 *number = vm->avoids; number && *number != HA_SOLVE_NONE; number++)
+        n += counts[*number * stride];
+    return n;
+}
+
+/** ha_solve_vm_opposes - how much @other adds to that. */
+gint ha_solve_vm_opposes(const HaSolveVm *vm, const HaSolveVm *other);
 
 /** ha_problem_new - zeroed nodes that take VMs, zeroed VMs that are nowhere and may run anywhere. */
 HaProblem *ha_problem_new(guint n_nodes, guint n_vms);
 void ha_problem_free(HaProblem *problem);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaProblem, ha_problem_free)
+
+/** ha_problem_keep_numbers - a list for joins or avoids. @numbers: guint32. Returns: borrowed; NULL if it is empty. */
+const guint32 *ha_problem_keep_numbers(HaProblem *problem, GArray *numbers);
 
 /** ha_problem_add_set - an empty set of nodes. Returns: its number. */
 guint32 ha_problem_add_set(HaProblem *problem);

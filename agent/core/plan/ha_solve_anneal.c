@@ -128,8 +128,7 @@ static void carry(Anneal *anneal, guint32 vm, guint32 node, gint sign)
         list_remove(&anneal->on[node], anneal->place, vm);
     anneal->load[node] += sign * (gint64)it->load;
     anneal->mem[node] += sign * (gint64)it->mem_mib;
-    if (it->apart != HA_SOLVE_NONE)
-        anneal->apart_on[(gsize)it->apart * anneal->state->n_nodes + node] += (guint16)sign;
+    ha_solve_vm_count(it, &anneal->apart_on[node], anneal->state->n_nodes, sign);
     anneal->node_energy[node] = energy_of(anneal, node, anneal->on[node].n, anneal->load[node], anneal->mem[node]);
     gboolean is = anneal->node_energy[node] > 0, was = anneal->over_place[node] != HA_SOLVE_NONE;
     if (is && !was)
@@ -162,7 +161,7 @@ static gboolean may(const Anneal *anneal, guint32 vm, guint32 node)
         return !leaves(anneal, node);
     return node < state->problem->n_nodes && state->problem->nodes[node].takes && !leaves(anneal, node) &&
            ha_problem_allows(state->problem, vm, node) &&
-           (it->apart == HA_SOLVE_NONE || !anneal->apart_on[(gsize)it->apart * state->n_nodes + node]);
+           !ha_solve_vm_opponents(it, &anneal->apart_on[node], state->n_nodes);
 }
 
 /* ---- steps ---- */
@@ -277,7 +276,7 @@ static void fill(Anneal *anneal, const HaSolveState *state, double cost_weight)
     anneal->over_place = g_new0(guint32, state->n_nodes);
     anneal->node_energy = g_new0(double, state->n_nodes);
     anneal->apart_on =
-        g_memdup2(state->apart_on, ((gsize)problem->n_apart * state->n_nodes + 1) * sizeof *anneal->apart_on);
+        g_memdup2(state->apart_on, (((gsize)problem->n_apart + 1) * state->n_nodes) * sizeof *anneal->apart_on);
     fill_logs(anneal->logs);
     for (guint32 vm = 0; vm < problem->n_vms; vm++) {
         load += (double)problem->vms[vm].load;

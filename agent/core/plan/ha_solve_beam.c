@@ -153,14 +153,13 @@ static void add(Beam *beam, const Partial *partial, guint32 level)
 static gboolean kept_apart(const Beam *beam, guint32 number, guint32 vm, guint32 to)
 {
     const HaSolveState *state = beam->state;
-    guint32 apart = state->problem->vms[vm].apart;
-    if (apart == HA_SOLVE_NONE)
+    const HaSolveVm *it = &state->problem->vms[vm];
+    if (it->apart == HA_SOLVE_NONE && !it->avoids)
         return TRUE;
-    gint n = state->apart_on[(gsize)apart * state->n_nodes + to];
+    gint n = ha_solve_vm_opponents(it, &state->apart_on[to], state->n_nodes);
     for (; number != HA_SOLVE_NONE; number = step_at(beam, number)->before) {
         const Step *step = step_at(beam, number);
-        if (state->problem->vms[step->vm].apart == apart)
-            n += (step->to == to) - (state->home[step->vm] == to);
+        n += ha_solve_vm_opposes(it, &state->problem->vms[step->vm]) * ((step->to == to) - (state->home[step->vm] == to));
     }
     return n <= 0;
 }

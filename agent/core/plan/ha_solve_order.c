@@ -20,7 +20,7 @@ static gboolean has_room(const Order *order, guint32 vm, guint32 node)
     const HaSolveVm *it = &order->problem->vms[vm];
     if (order->mem[node] + (gint64)it->mem_mib > (gint64)order->problem->nodes[node].mem_mib)
         return FALSE;
-    return it->apart == HA_SOLVE_NONE || !order->apart_on[(gsize)it->apart * order->problem->n_nodes + node];
+    return !ha_solve_vm_opponents(it, &order->apart_on[node], order->problem->n_nodes);
 }
 
 static void carry(Order *order, guint32 vm, guint32 node, gint sign)
@@ -29,8 +29,7 @@ static void carry(Order *order, guint32 vm, guint32 node, gint sign)
     if (node == HA_SOLVE_NONE)
         return;
     order->mem[node] += sign * (gint64)it->mem_mib;
-    if (it->apart != HA_SOLVE_NONE)
-        order->apart_on[(gsize)it->apart * order->problem->n_nodes + node] += (guint16)sign;
+    ha_solve_vm_count(it, &order->apart_on[node], order->problem->n_nodes, sign);
 }
 
 static void move_now(Order *order, guint32 vm, guint32 to)
@@ -184,7 +183,7 @@ gboolean ha_solve_order(const HaProblem *problem, const guint32 *at, GArray *ret
     order.now = g_new(guint32, problem->n_vms + 1);
     order.pending = g_new(guint32, problem->n_vms + 1);
     order.mem = g_new0(gint64, problem->n_nodes + 1);
-    order.apart_on = g_new0(guint16, (gsize)problem->n_apart * problem->n_nodes + 1);
+    order.apart_on = g_new0(guint16, ((gsize)problem->n_apart + 1) * problem->n_nodes);
     fill(&order);
     list_pending(&order);
     guint stops = order.n_pending;

@@ -65,7 +65,7 @@ static inline gboolean ha_solve_state_may(const HaSolveState *state, guint32 vm,
     if (node == state->n_nodes - 1 || !state->problem->nodes[node].takes || state->problem->nodes[node].leaves ||
         !ha_problem_allows(state->problem, vm, node))
         return FALSE;
-    return it->apart == HA_SOLVE_NONE || !state->apart_on[(gsize)it->apart * state->n_nodes + node];
+    return !ha_solve_vm_opponents(it, &state->apart_on[node], state->n_nodes);
 }
 
 /** ha_solve_state_fits - and has @node room for it, in load and memory? */

@@ -260,8 +260,7 @@ static void carry(HaSolveState *state, guint32 vm, guint32 node, gint sign)
     state->load[node] += sign * (gint64)it->load;
     state->mem[node] += sign * (gint64)it->mem_mib;
     state->n_on[node] += (guint32)sign;
-    if (it->apart != HA_SOLVE_NONE)
-        state->apart_on[(gsize)it->apart * state->n_nodes + node] += (guint16)sign;
+    ha_solve_vm_count(it, &state->apart_on[node], state->n_nodes, sign);
 }
 
 void ha_solve_state_put(HaSolveState *state, guint32 vm, guint32 node)
@@ -328,7 +327,7 @@ HaSolveState *ha_solve_state_new(const HaProblem *problem, guint32 target_permil
     state->over = g_new0(guint32, n);
     state->ignored = g_new0(gboolean, n);
     state->first = g_new0(guint32, n + 1);
-    state->apart_on = g_new0(guint16, (gsize)problem->n_apart * n + 1);
+    state->apart_on = g_new0(guint16, ((gsize)problem->n_apart + 1) * n);
     fill_nodes(state);
     count_own(state);
     set_limits(state, target_permille);

@@ -2,6 +2,7 @@
 /* What changes is copied one level deep; the rest is the view's own. */
 #include "agent/core/plan/ha_suppose.h"
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/core/util/ha_sorted.h"
 
@@ -15,6 +16,7 @@ struct HaSuppose {
     GPtrArray *keys;   /* GPtrArray*: of needs that we copied */
     GArray *wishes;    /* HaWish: what the nodes' copies point into */
     GPtrArray *added;  /* HaConfigVm*: whole */
+    HaPlacements *placements; /* nullable: ours */
 };
 
 static GPtrArray *borrow_all(const GPtrArray *array)
@@ -53,6 +55,7 @@ void ha_suppose_free(HaSuppose *suppose)
     g_ptr_array_unref(suppose->keys);
     g_ptr_array_unref(suppose->added);
     g_array_unref(suppose->wishes);
+    ha_placements_free(suppose->placements);
     g_free(suppose);
 }
 
@@ -81,6 +84,25 @@ void ha_suppose_groups(HaSuppose *suppose, const GPtrArray *groups)
 void ha_suppose_member(HaSuppose *suppose, const char *vm, const char *group)
 {
     own_vm(suppose, vm)->group = (char *)group;
+}
+
+void ha_suppose_placements(HaSuppose *suppose, GPtrArray *rules, const GPtrArray *members)
+{
+    HaPlacements *placements = ha_placements_new(rules);
+    for (guint i = 0; !members && i < suppose->vms->len; i++) {
+        const HaConfigVm *vm = suppose->vms->pdata[i];
+        ha_placements_add_vm(placements, vm->name, vm->group);
+    }
+    for (guint i = 0; members && i < members->len; i++) {
+        const HaRulesMember *member = members->pdata[i];
+        ha_placements_add_vm(placements, member->vm, member->group);
+        if (ha_sorted_find(suppose->vms, member->vm))
+            ha_suppose_member(suppose, member->vm, member->group);
+    }
+    ha_placements_link(placements, suppose->config.groups);
+    ha_placements_free(suppose->placements);
+    suppose->placements = placements;
+    suppose->config.placements = rules->len ? placements : NULL;
 }
 
 void ha_suppose_exempt(HaSuppose *suppose, const char *vm)
@@ -122,6 +144,7 @@ void ha_suppose_add(HaSuppose *suppose, const HaNeeds *needs, const char *group)
     g_ptr_array_add(suppose->added, vm);
     ha_sorted_put(suppose->vms, vm);
     add_needs(suppose, needs);
+    ha_suppose_placements(suppose, ha_placements_copy_rules(suppose->config.placements), NULL);
 }
 
 void ha_suppose_define(HaSuppose *suppose, const char *vm, const HaNeeds *needs)

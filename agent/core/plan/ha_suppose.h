@@ -21,7 +21,10 @@ const HaView *ha_suppose_view(const HaSuppose *suppose);
 void ha_suppose_groups(HaSuppose *suppose, const GPtrArray *groups);
 /** ha_suppose_member - @vm, which exists, is in @group (borrowed). */
 void ha_suppose_member(HaSuppose *suppose, const char *vm, const char *group);
-/** ha_suppose_exempt - the hard affinity or anti-affinity of its group does not bind @vm, which exists. */
+/** ha_suppose_placements - these are the named rules; after ha_suppose_groups. @rules: (transfer full) HaPlacement*,
+ * ascending name. @members: nullable, borrowed, HaRulesMember*: all VMs with their groups, also new ones. */
+void ha_suppose_placements(HaSuppose *suppose, GPtrArray *rules, const GPtrArray *members);
+/** ha_suppose_exempt - no hard affinity or anti-affinity binds @vm, which exists. */
 void ha_suppose_exempt(HaSuppose *suppose, const char *vm);
 /** ha_suppose_add - a VM that did not exist is there, not wanted running. @needs, @group: borrowed. Storage that no
  * host has probed yet counts for nothing. */

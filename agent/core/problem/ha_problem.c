@@ -357,12 +357,12 @@ static const HaProblem networks[] = {
     {"network", VM_ADD, 0, "the VM needs a libvirt network",
         "The VM can run only on hosts where that network is active. Start it on every host, and mark it for "
         "autostart."},
-    {"rule-violated", STATUS | CHECK, 2, "a group's hard affinity or anti-affinity is violated",
+    {"rule-violated", STATUS | CHECK, 2, "a hard placement rule is violated",
         "A recovery, an evacuation from failing hardware, a host's shutdown and --suspend-rules take priority over "
         "these rules. hactl restores them by live migration as soon as a host can take the VMs. 'hactl events' shows "
         "whether such a migration has failed."},
-    {"only-on", STATUS | CHECK, 2, "a VM runs outside its group's only_on hosts",
-        "only_on is a preference unless the group has only_on_strength=hard, so a migration, a drain or a recovery "
+    {"only-on", STATUS | CHECK, 2, "a VM runs on a host that a soft rule excludes",
+        "only_on and not-on rules are preferences unless they are hard, so a migration, a drain or a recovery "
         "can put a VM on another host. Migrate it back. If a license depends on the hosts, make the rule hard."},
     {"vm-network", CHECK, 0, "a network does not start automatically",
         "A libvirt network that a VM needs is not marked for autostart, so the VM cannot run on this host after a "

@@ -258,6 +258,7 @@ HaApply *ha_apply_plan(const HaView *view, const HaManifest *manifest, HaApplyFl
     ha_apply_hosts(&pass);
     compare_groups(&pass);
     ha_apply_vms(&pass);
+    ha_apply_rules(&pass);
     g_autoptr(GPtrArray) used = ha_apply_groups_used(&pass);
     leave_groups(&pass, used);
     g_autoptr(GPtrArray) groups = ha_apply_groups_after(&pass);
@@ -283,6 +284,8 @@ HaManifest *ha_apply_export(const HaConfig *config)
     g_ptr_array_unref(manifest->networks);
     manifest->networks = ha_networks_read(config);
     ha_apply_export_pools(config, manifest);
+    g_ptr_array_unref(manifest->rules);
+    manifest->rules = ha_placements_copy_rules(config->placements);
     for (guint i = 0; i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         if (ha_site_name_valid(node->site)) /* crm_attribute accepts names that a manifest does not */

@@ -158,6 +158,8 @@ static void check_rules(HaApplyPass *pass, const GPtrArray *groups)
                 TRUE;
     }
     ha_apply_check_sites(pass, groups, members);
+    if (pass->apply->changes->len + pass->late->len)
+        ha_apply_check_rules(pass, groups, members);
 }
 
 void ha_apply_check_after(HaApplyPass *pass, const GPtrArray *groups)

@@ -39,6 +39,14 @@ void ha_apply_hosts(HaApplyPass *pass)
     }
 }
 
+const char *ha_apply_site_after(const HaApplyPass *pass, const char *node)
+{
+    const HaManifestHost *host = ha_sorted_find(pass->manifest->hosts, node);
+    if (host || pass->flags.prune)
+        return host ? host->site : NULL;
+    return ha_site_of(pass->config, node);
+}
+
 static gboolean is_about_sites(const HaChange *change)
 {
     return change->kind == HA_CHANGE_SITE_SET ||

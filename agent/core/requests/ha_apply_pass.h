@@ -40,6 +40,14 @@ void ha_apply_hosts(HaApplyPass *pass);
 /** ha_apply_check_sites - refuse what breaks a rule about sites. @groups, @members: as they will be. */
 void ha_apply_check_sites(HaApplyPass *pass, const GPtrArray *groups, const GPtrArray *members);
 
+/** ha_apply_site_after - the site that @node will have. Returns: borrowed, nullable. */
+const char *ha_apply_site_after(const HaApplyPass *pass, const char *node);
+
+/** ha_apply_rules - add, change, leave or remove the named placement rules, after all VMs and groups. */
+void ha_apply_rules(HaApplyPass *pass);
+/** ha_apply_check_rules - refuse what ha_placement_check.h does. @groups, @members: as they will be. */
+void ha_apply_check_rules(HaApplyPass *pass, const GPtrArray *groups, const GPtrArray *members);
+
 /** ha_apply_pools - the named pools that the manifest adds. ha_apply_leave_pools - after the VMs: the others. */
 void ha_apply_pools(HaApplyPass *pass);
 void ha_apply_leave_pools(HaApplyPass *pass);

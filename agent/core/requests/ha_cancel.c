@@ -125,3 +125,14 @@ void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
     ha_answer(core, effects, request->id, HA_ANSWER_OK, "the migration of %s to %s is being canceled; %s", vm->name,
         vm->pin, how_soon(state, migration));
 }
+
+char *ha_cancel_rule_refusal(const HaView *view, const HaConfigVm *vm)
+{
+    if (!vm->pin && ha_move_state(view, vm) == HA_MOVE_NONE)
+        return NULL;
+    g_autofree char *typed = ha_vm_name_typed(vm->name), *advice = ha_cancel_queued_advice(view, vm);
+    if (advice)
+        return g_strdup_printf(
+            "%s is queued for a migration to %s, which a new rule could forbid; %s", vm->name, vm->pin, advice);
+    return g_strdup_printf("%s is being migrated; wait until 'hactl vm show %s' shows no migration", vm->name, typed);
+}

@@ -18,4 +18,8 @@ gboolean ha_cancel_is_possible(const HaView *view, const HaConfigVm *vm);
  * that ends it. Returns: (transfer full); NULL unless the move of @vm is queued. */
 char *ha_cancel_queued_advice(const HaView *view, const HaConfigVm *vm);
 
+/** ha_cancel_rule_refusal - a new rule could change the target of a VM on its way, which costs a reboot (R4).
+ * Returns: (transfer full) the refusal of such a rule; NULL if @vm is at rest. */
+char *ha_cancel_rule_refusal(const HaView *view, const HaConfigVm *vm);
+
 #endif

@@ -11,7 +11,8 @@ void ha_group_preview_clear(HaGroupPreview *preview)
 
 gboolean ha_group_preview_takes(HaRequestKind kind)
 {
-    return kind == HA_REQUEST_GROUP_SET || kind == HA_REQUEST_GROUP_DELETE || kind == HA_REQUEST_GROUP_VMS;
+    return kind == HA_REQUEST_GROUP_SET || kind == HA_REQUEST_GROUP_DELETE || kind == HA_REQUEST_GROUP_VMS ||
+           kind == HA_REQUEST_RULE_SET || kind == HA_REQUEST_RULE_REMOVE;
 }
 
 static void effect_free(gpointer effect)

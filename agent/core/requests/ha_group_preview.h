@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_group_preview - the dry run of a request about groups: the leader's own checks, without the write.
+ * ha_group_preview - the dry run of a request about groups or rules: the leader's own checks, without the write.
  */
 #ifndef HA_GROUP_PREVIEW_H
 #define HA_GROUP_PREVIEW_H
@@ -16,7 +16,7 @@ typedef struct {
 void ha_group_preview_clear(HaGroupPreview *preview);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HaGroupPreview, ha_group_preview_clear)
 
-/** ha_group_preview_takes - is @kind one of the HA_REQUEST_GROUP_ kinds? */
+/** ha_group_preview_takes - is @kind one of the HA_REQUEST_GROUP_ or HA_REQUEST_RULE_ kinds? */
 gboolean ha_group_preview_takes(HaRequestKind kind);
 
 /**

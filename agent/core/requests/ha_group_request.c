@@ -5,10 +5,12 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/requests/ha_cancel.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_site_rules.h"
+#include "agent/core/requests/ha_placement_check.h"
 #include "agent/core/requests/ha_spare_check.h"
 #include "agent/core/settings/ha_policy.h"
 #include "agent/core/util/ha_field.h"
@@ -28,20 +30,12 @@ static void answer(const Task *task, HaAnswer kind, const char *text)
     ha_answer(task->core, task->effects, task->request->id, kind, "%s", text);
 }
 
-/* A rule that a VM on its way would meet half-way could change its target, which costs a reboot (R4). */
 static gboolean at_rest(const Task *task, const char *vm)
 {
-    const HaConfigVm *known = ha_config_find_vm(task->core->view->config, vm);
-    if (!known->pin && ha_move_state(task->core->view, known) == HA_MOVE_NONE)
-        return TRUE;
-    g_autofree char *typed = ha_vm_name_typed(vm), *advice = ha_cancel_queued_advice(task->core->view, known);
-    if (advice)
-        ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
-            "%s is queued for a migration to %s, which a new rule could forbid; %s", vm, known->pin, advice);
-    else
-        ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
-            "%s is being migrated; wait until 'hactl vm show %s' shows no migration", vm, typed);
-    return FALSE;
+    g_autofree char *why = ha_cancel_rule_refusal(task->core->view, ha_config_find_vm(task->core->view->config, vm));
+    if (why)
+        answer(task, HA_ANSWER_REFUSED, why);
+    return why == NULL;
 }
 
 static gboolean group_at_rest(const Task *task, const char *group)
@@ -54,6 +48,23 @@ static gboolean group_at_rest(const Task *task, const char *group)
     return TRUE;
 }
 
+static HaSuppose *suppose_done(const Task *task)
+{
+    HaSuppose *suppose = ha_suppose_new(task->core->view);
+    ha_suppose_groups(suppose, task->groups);
+    ha_suppose_placements(suppose, ha_placements_copy_rules(task->core->view->config->placements), task->members);
+    return suppose;
+}
+
+static gboolean suits_named_rules(const Task *task)
+{
+    g_autoptr(HaSuppose) suppose = suppose_done(task);
+    g_autofree char *why = ha_placement_check_all(task->core->view, ha_suppose_view(suppose));
+    if (why)
+        answer(task, HA_ANSWER_REFUSED, why);
+    return why == NULL;
+}
+
 /* What would be is sound, and what runs in @group obeys its hard rules already. */
 static gboolean sound(const Task *task, const char *group)
 {
@@ -63,7 +74,7 @@ static gboolean sound(const Task *task, const char *group)
     if (ha_rules_check(task->groups, task->members, nodes, &error) &&
         (!policy || (ha_rules_check_running(policy, task->members, &error) &&
                         ha_site_rules_check(task->core->view->config, policy, task->members, &error))))
-        return TRUE;
+        return suits_named_rules(task);
     answer(task, HA_ANSWER_REFUSED, error->message);
     return FALSE;
 }
@@ -71,12 +82,7 @@ static gboolean sound(const Task *task, const char *group)
 /* What would be leaves the spare capacity that is there now. */
 static gboolean spares(const Task *task)
 {
-    g_autoptr(HaSuppose) suppose = ha_suppose_new(task->core->view);
-    ha_suppose_groups(suppose, task->groups);
-    for (guint i = 0; i < task->members->len; i++) {
-        const HaRulesMember *member = task->members->pdata[i];
-        ha_suppose_member(suppose, member->vm, member->group);
-    }
+    g_autoptr(HaSuppose) suppose = suppose_done(task);
     return ha_spare_check_permits(task->core, task->request, suppose, NULL, task->effects);
 }
 
@@ -198,6 +204,9 @@ static void do_delete(const Task *task)
         answer(task, HA_ANSWER_REFUSED, error->message);
         return;
     }
+    g_ptr_array_remove(task->groups, ha_sorted_find(task->groups, name));
+    if (!suits_named_rules(task))
+        return;
     GPtrArray *changes = ha_change_list_new();
     HaChange *change = ha_change_new(HA_CHANGE_GROUP_DELETE, NULL, NULL, NULL);
     change->group = g_strdup(name);

@@ -7,6 +7,7 @@
 #include "agent/core/ground/ha_ground_nvram.h"
 #include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_size.h"
+#include "agent/core/requests/ha_placement_request.h"
 #include "agent/core/util/ha_vm_name.h"
 
 #include "agent/core/rules/ha_shutdown_run.h"
@@ -173,7 +174,8 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s %s", needs->name, name_refusal);
     } else if (size_refusal) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", size_refusal);
-    } else if ((!request->group_name || ha_group_admits(core, request, needs->name, group, effects)) &&
+    } else if (((!request->group_name && !core->view->config->placements) ||
+                   ha_group_admits(core, request, needs->name, group, effects)) &&
                (!request->running || ha_spare_check_start(core, request, needs->name, group, effects))) {
         GPtrArray *changes = ha_change_list_new();
         HaChange *change = ha_change_new(HA_CHANGE_VM_ADD, needs->name, NULL, needs->hash);
@@ -394,6 +396,10 @@ static const HaRequestRow rows[HA_REQUESTS] = {
         .places_vms = TRUE, .run = ha_group_request_do},
     [HA_REQUEST_GROUP_VMS] = {"group add", HA_ACCESS_ADMIN, {"group_name", "vms"}, .dry_run = TRUE,
         .places_vms = TRUE, .run = ha_group_request_do},
+    [HA_REQUEST_RULE_SET] = {"rule set", HA_ACCESS_ADMIN, {"placement"}, .dry_run = TRUE, .places_vms = TRUE,
+        .run = ha_placement_request_set},
+    [HA_REQUEST_RULE_REMOVE] = {"rule remove", HA_ACCESS_ADMIN, {"placement"}, .dry_run = TRUE, .places_vms = TRUE,
+        .run = ha_placement_request_remove},
     [HA_REQUEST_ALERT_RAISE] = {"alert raise", HA_ACCESS_ADMIN, {"node", "alert"}, .dry_run = TRUE,
         .while_disarmed = TRUE, .run = ha_alerts_kept_request_do},
     [HA_REQUEST_ALERT_CLEAR] = {"alert clear", HA_ACCESS_ADMIN, {"node"}, .while_disarmed = TRUE,

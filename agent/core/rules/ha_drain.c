@@ -138,11 +138,10 @@ static gboolean comes_back_to(const HaView *view, const char *node)
 {
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        const HaGroup *group = vm->managed && vm->wanted_running ? ha_config_find_group(view->config, vm->group) : NULL;
-        if (!group || !group->only_on->len || group->only_on_strength != HA_RULE_HARD || !ha_rules_wants(group, node))
+        if (!vm->managed || !vm->wanted_running || ha_rules_ban(view->config, vm, node))
             continue;
         const char *at = ha_view_where(view, vm->name).node;
-        if (at && !ha_rules_wants(group, at))
+        if (at && ha_rules_ban(view->config, vm, at))
             return TRUE;
     }
     return FALSE;

@@ -30,7 +30,8 @@ static gboolean is_making_room(const HaConfig *config, const HaConfigNode *node)
 
 gboolean ha_drain_targets_await_room(const HaCore *core, const HaConfigNode *node, const HaPlan *plan)
 {
-    g_autoptr(GHashTable) aims = is_making_room(core->view->config, node) ? ha_drain_targets_list(core, node->node) : NULL;
+    g_autoptr(GHashTable) aims =
+        is_making_room(core->view->config, node) ? ha_drain_targets_list(core, node->node) : NULL;
     for (guint i = 0; aims && i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
         const char *aim = g_hash_table_lookup(aims, move->vm);

@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_waves.h"
@@ -102,12 +103,13 @@ static gboolean last_resort(const HaCore *core, const HaConfigNode *node, HaDrai
  * The repair (R42) takes the whole group to the host whose turn it is. */
 static gboolean is_left_to_repair(const HaCore *core, const HaPlanMove *move)
 {
-    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
-    if (!group || move->reason != HA_REASON_DRAIN || move->mode != HA_MOVE_LIVE ||
-        !ha_memory_attempts(core->memory, move->vm) ||
+    const HaConfig *config = core->view->config;
+    HaPlacement rule;
+    if (move->exempt || !ha_rules_binding(config, ha_config_find_vm(config, move->vm), &rule) ||
+        move->reason != HA_REASON_DRAIN || move->mode != HA_MOVE_LIVE || !ha_memory_attempts(core->memory, move->vm) ||
         ha_override_of(core->view->config, move->from) != HA_OVERRIDE_NONE)
         return FALSE;
-    g_autoptr(HaPlan) repair = ha_repair_plan(core, group);
+    g_autoptr(HaPlan) repair = ha_repair_plan(core, &rule);
     return repair && !g_str_equal(((const HaPlanMove *)repair->moves->pdata[0])->to, move->to);
 }
 
@@ -193,7 +195,7 @@ gboolean ha_drain_work_under_way(const HaCore *core, const HaConfigNode *node)
 /* Is @move's group one that moves as one, and another of it not ready now? */
 static gboolean lacks_companion(const HaCore *core, const HaDrainWork *wish, const HaPlanMove *move)
 {
-    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
+    const char *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
     for (guint i = 0; group && i < wish->plan->moves->len; i++) {
         const HaPlanMove *other = wish->plan->moves->pdata[i];
         if (ha_plan_bound(core->view, other->vm) == group && !g_ptr_array_find(wish->ready, other, NULL))
@@ -220,6 +222,28 @@ static void keep_together(const HaCore *core, HaDrainWork *wish)
         g_ptr_array_remove(wish->ready, move);
         if (stuck)
             add_stay(wish, move->vm, ha_block_text(HA_BLOCK_TOGETHER, NULL));
+    }
+}
+
+/* A VM that anti-affinity puts in the way has to leave the target first, and may not be ready. */
+static void keep_apart(const HaView *view, HaDrainWork *wish)
+{
+    const HaPlanMove *first = wish->plan->moves->len ? wish->plan->moves->pdata[0] : NULL;
+    if (!first || first->reason != HA_REASON_BALANCE || !view->config->placements)
+        return;
+    g_autoptr(HaPromises) promises = ha_promises_new();
+    ha_promises_obey(promises, view);
+    for (guint i = 0; i < wish->ready->len; i++)
+        if (((const HaPlanMove *)wish->ready->pdata[i])->reason != HA_REASON_BALANCE)
+            ha_promises_move(promises, ((const HaPlanMove *)wish->ready->pdata[i])->vm, NULL);
+    for (guint i = wish->ready->len; i-- > 0;) {
+        const HaPlanMove *move = wish->ready->pdata[i];
+        g_autofree char *detail = NULL;
+        if (move->exempt || ha_place_check(view, move->vm, move->to, promises, NULL, &detail) != HA_BLOCK_NODE_RULE)
+            continue;
+        if (wish->stays->len)
+            add_stay(wish, move->vm, detail);
+        g_ptr_array_remove_index(wish->ready, i);
     }
 }
 
@@ -318,6 +342,7 @@ HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node)
     }
     if (!over)
         await_room(core, node, &wish);
+    keep_apart(core->view, &wish);
     keep_together(core, &wish);
     keep_restarts_last(core->view, node, &wish);
     keep_wave(&wish);

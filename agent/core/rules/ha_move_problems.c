@@ -25,8 +25,8 @@ static void add_unexplained(const HaConfigVm *vm, GPtrArray *findings)
             names, "%s%s", i ? ", " : "; its location constraints are ", ha_bar_name(vm->scored->pdata[i]));
     ha_finding_add(findings, "move-held", HA_FINDING_WARNING, vm->name,
         ha_remedy("run `cibadmin --query --scope constraints` to find the constraint, and remove or change it"),
-        "hactl holds the VM on %s after %s migration, because Pacemaker would otherwise move or stop it%s",
-        vm->kept_on, ha_move_kept_is_retry_hold(vm) ? "a failed" : "its", names->str);
+        "hactl holds the VM on %s after %s migration, because Pacemaker would otherwise move or stop it%s", vm->kept_on,
+        ha_move_kept_is_retry_hold(vm) ? "a failed" : "its", names->str);
 }
 
 static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findings)
@@ -99,7 +99,7 @@ static HaRemedy return_remedy(const HaConfigNode *home, const HaPlanMove *move)
 /* Returns: borrowed, nullable: a VM of @plan whose migration has failed, and that @vm has to stay together with. */
 static const char *failed_companion(const HaCore *core, const HaPlan *plan, const char *vm)
 {
-    const HaGroup *group = ha_plan_bound(core->view, vm);
+    const char *group = ha_plan_bound(core->view, vm);
 
     for (guint i = 0; group && i < plan->moves->len; i++) {
         const char *other = ((const HaPlanMove *)plan->moves->pdata[i])->vm;
@@ -161,25 +161,26 @@ static void add_busy(const HaView *view, const HaConfigVm *vm, GPtrArray *findin
 }
 
 /* A drain reports its own VMs. */
-static void add_unrepaired(const HaCore *core, const HaGroup *group, GPtrArray *findings)
+static void add_unrepaired(const HaCore *core, const HaPlacement *rule, GPtrArray *findings)
 {
     const HaView *view = core->view;
-    g_autofree char *violation = ha_violation(view, group);
+    g_autofree char *violation = ha_violation(view, rule);
 
     if (!violation)
         return;
+    g_autofree char *title = ha_placement_title(rule);
     HaLimits limits = ha_core_limits(core);
-    g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, NULL);
-    g_autoptr(GArray) members = ha_violation_members(view, group);
+    g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, rule, NULL);
+    g_autoptr(GArray) members = ha_violation_members(view, rule);
     for (guint i = 0; !plan && i < members->len; i++) {
         const char *vm = g_array_index(members, HaViolationMember, i).vm->name;
         g_autofree char *remedy = NULL, *obstacle = NULL;
         if (ha_core_move(core, vm).state == HA_MOVE_NONE)
-            obstacle = ha_plan_repair_obstacle(view, group, members, i, &remedy);
+            obstacle = ha_plan_repair_obstacle(view, rule, members, i, &remedy);
         if (obstacle)
             ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm,
                 remedy ? ha_remedy_received(remedy) : ha_remedy("see `hactl vm show {}`"),
-                "should migrate to restore the hard rule of group %s but cannot: %s", group->name, obstacle);
+                "should migrate to restore %s but cannot: %s", title, obstacle);
     }
 }
 
@@ -210,8 +211,9 @@ void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
         if (attempts && awaits_retry(core, vm, attempts))
             add_failed(core, vm, attempts, findings);
     }
-    for (guint i = 0; config && i < config->groups->len; i++)
-        add_unrepaired(core, config->groups->pdata[i], findings);
+    HaPlacementIter iter = config ? ha_placements_all(config->placements, config->groups) : (HaPlacementIter){0};
+    HA_EACH_PLACEMENT (rule, iter)
+        add_unrepaired(core, rule, findings);
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         gboolean interrupted = node->wish.kind == HA_WISH_RETURN && node->imposed.hardware;

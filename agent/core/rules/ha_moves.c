@@ -507,6 +507,13 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 /* When the target comes back in this moment, Pacemaker moves the VM there at once: then the pin has to stay. */
 static void on_lost(Pass *pass, const HaConfigVm *vm, const Move *mark)
 {
+    /* It arrived as its source was lost. Pacemaker would not stop it, and would later start it a second time. */
+    if (!vm->wanted_running && g_strcmp0(ha_stray_missing(pass->core->view, vm), vm->pin) == 0 &&
+        ha_config_find_node(pass->core->view->config, vm->pin)->state == HA_NODE_ONLINE) {
+        if (!pass->core->tool_effect)
+            ha_stray_look_at(pass->core, vm, vm->pin, pass->effects);
+        return;
+    }
     if (!vm->wanted_running && mark->took_ms &&
         !ha_move_kept_is_reported(pass->core, vm)) { /* it was stopped on its target */
         revoke_pin(pass, vm, HA_NOTE_MOVE_LANDED, NULL);

@@ -6,6 +6,7 @@
 #include "agent/core/model/ha_discovery.h"
 #include "agent/core/model/ha_failback.h"
 #include "agent/core/model/ha_mover.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
@@ -79,10 +80,11 @@ static gboolean delays_urgent(const HaView *view, const HaConfigVm *vm)
 {
     if (vm->pin_reason == HA_REASON_ADMIN || is_urgent(view, vm->mark.from))
         return FALSE;
+    const char *bond = ha_rules_bond(view->config, vm); /* those would be canceled with it */
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *other = view->config->vms->pdata[i];
         if (other->mark.id > vm->mark.id && is_urgent(view, other->mark.from) &&
-            ha_move_state(view, other) == HA_MOVE_PINNED)
+            ha_move_state(view, other) == HA_MOVE_PINNED && !(bond && ha_rules_bond(view->config, other) == bond))
             return TRUE;
     }
     return FALSE;
@@ -179,7 +181,7 @@ static gboolean moves_alone(const HaView *view, const HaConfigVm *vm)
 {
     gboolean repairs = g_strcmp0(vm->pin_by, HA_REPAIR_BY) == 0;
     gboolean returns = vm->pin_reason == HA_REASON_RETURN || ha_failback_moves(vm);
-    const HaGroup *group = repairs || returns ? ha_plan_bound(view, vm->name) : NULL;
+    const char *group = repairs || returns ? ha_plan_bound(view, vm->name) : NULL;
     const char *from = group ? ha_move_source(view, vm) : NULL;
 
     if (!from || g_str_equal(from, vm->pin))

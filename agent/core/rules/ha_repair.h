@@ -5,5 +5,5 @@
 
 #include "agent/core/ha_core.h"
 
-/** ha_repair_plan - the repair of @group that is due. Returns: (transfer full) at least one move; NULL if none is. */
-HaPlan *ha_repair_plan(const HaCore *core, const HaGroup *group);
+/** ha_repair_plan - the repair of @rule that is due. Returns: (transfer full) at least one move; NULL if none is. */
+HaPlan *ha_repair_plan(const HaCore *core, const HaPlacement *rule);

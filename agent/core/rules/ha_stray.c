@@ -64,23 +64,23 @@ static gboolean is_astray(const HaView *view, const HaConfigVm *vm)
            ha_move_settled(view, vm->name) && node && node->state == HA_NODE_ONLINE;
 }
 
-static gboolean any_just_reported(const HaView *view, const GPtrArray *nodes)
+static gboolean allowed_host_just_reported(const HaView *view, const HaConfigVm *vm)
 {
-    for (guint i = 0; i < nodes->len; i++) {
-        const HaViewReport *last = ha_view_last_report(view, nodes->pdata[i]);
-        if (last && view->now_ms - last->at_ms <= ALIVE_MS)
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        const HaViewReport *last = ha_view_last_report(view, node);
+        if (last && view->now_ms - last->at_ms <= ALIVE_MS && !ha_rules_ban(view->config, vm, node))
             return TRUE;
     }
     return FALSE;
 }
 
-/* It was migrated to a host that its group excludes. With no other host for it, a probe would get it stopped. */
+/* It was migrated to a host that a hard rule excludes. With no other host for it, a probe would get it stopped. */
 static gboolean has_no_place(const HaView *view, const HaConfigVm *vm)
 {
-    const HaGroup *group = ha_config_group_of(view->config, vm);
-    if (!group || group->only_on_strength != HA_RULE_HARD || ha_rules_wants(group, ha_view_where(view, vm->name).node))
+    if (!ha_rules_ban(view->config, vm, ha_view_where(view, vm->name).node))
         return FALSE;
-    if (!any_just_reported(view, group->only_on))
+    if (!allowed_host_just_reported(view, vm))
         return TRUE;
     for (guint i = 0; i < vm->places->len; i++)
         if (((const HaConfigPlace *)vm->places->pdata[i])->start_refusal)

@@ -41,7 +41,7 @@ static guint followers_at(const HaCore *core, const HaWave *wave, const char *no
     guint n = 0;
     for (guint i = 0; i < core->view->config->vms->len; i++) {
         const HaConfigVm *vm = core->view->config->vms->pdata[i];
-        const HaGroup *group = ha_plan_bound(core->view, vm->name);
+        const char *group = ha_plan_bound(core->view, vm->name);
         gboolean follows = FALSE, there = FALSE;
         for (guint k = 0; group && k < wave->notes->len; k++) {
             const HaNote *begun = wave->notes->pdata[k];
@@ -72,7 +72,7 @@ static gboolean has_vm(const HaWave *wave, const char *vm)
  * Returns: borrowed, that VM's target; NULL if there is none. */
 static const char *companion_target(const HaCore *core, const HaWave *wave, const HaPlanMove *move)
 {
-    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
+    const char *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
     for (guint i = 0; group && i < wave->notes->len; i++) {
         const HaNote *begun = wave->notes->pdata[i];
         if (ha_plan_bound(core->view, begun->vm) == group)
@@ -99,7 +99,7 @@ static gboolean suits(const HaCore *core, const HaWave *wave, const HaPlanMove *
 /* How many VMs leave when @move begins: its VM, or all of its hard-together group on that node. */
 static guint moves_with(const HaCore *core, const HaPlanMove *move)
 {
-    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
+    const char *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
     guint n = 0;
     for (guint i = 0; group && i < core->view->config->vms->len; i++) {
         const HaConfigVm *vm = core->view->config->vms->pdata[i];

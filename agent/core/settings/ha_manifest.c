@@ -42,6 +42,8 @@ static const HaField manifest_fields[] = {
         .record = &host_record},
     {HA_AT(HaManifest, pools), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_POOL_SPECS_MAX,
         .record = &ha_pool_spec_record},
+    {HA_AT(HaManifest, rules), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_PLACEMENTS_MAX,
+        .record = &ha_placement_record},
     {HA_AT(HaManifest, revision), HA_FIELD_LABEL},
     {NULL},
 };
@@ -88,6 +90,7 @@ void ha_manifest_sort(HaManifest *manifest)
     ha_sorted_sort(manifest->networks);
     ha_sorted_sort(manifest->hosts);
     ha_sorted_sort(manifest->pools);
+    ha_sorted_sort(manifest->rules);
 }
 
 static gboolean vm_equal(const HaManifestVm *a, const HaManifestVm *b)
@@ -118,6 +121,7 @@ gboolean ha_manifest_equal(const HaManifest *a, const HaManifest *b)
 {
     return arrays_equal(a->policies, b->policies, (GEqualFunc)ha_policy_equal) &&
            arrays_equal(a->groups, b->groups, (GEqualFunc)ha_group_equal) &&
+           arrays_equal(a->rules, b->rules, (GEqualFunc)ha_placement_equal) &&
            arrays_equal(a->vms, b->vms, (GEqualFunc)vm_equal) &&
            arrays_equal(a->hosts, b->hosts, (GEqualFunc)host_equal) &&
            arrays_equal(a->pools, b->pools, (GEqualFunc)pool_equal) &&

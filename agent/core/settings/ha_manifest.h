@@ -10,7 +10,7 @@
 #define HA_MANIFEST_H
 
 #include "agent/core/settings/ha_grading.h"
-#include "agent/core/model/ha_group.h"
+#include "agent/core/model/ha_placement.h"
 #include "agent/core/settings/ha_networks.h"
 #include "agent/core/settings/ha_policy.h"
 #include "agent/core/settings/ha_pool_spec.h"
@@ -43,6 +43,7 @@ typedef struct {
     GPtrArray *networks; /* HaNetworks*, ascending node */
     GPtrArray *hosts;    /* HaManifestHost*, ascending name */
     GPtrArray *pools;    /* HaPoolSpec*, ascending name, as ha_pool_spec_typed makes them */
+    GPtrArray *rules;    /* HaPlacement*, ascending name */
     char *revision;      /* nullable: the newest change that it was exported with: an event's id */
 } HaManifest;
 

@@ -54,7 +54,8 @@ static gboolean is_known(const char *name)
            strcmp(name, HA_MOVER_PROPERTY) == 0 || strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 ||
            strcmp(name, HA_UPDATE_PROPERTY) == 0 || g_str_has_prefix(name, HA_LVM_PROPERTY) ||
            g_str_has_prefix(name, HA_POLICY_PROPERTY) || g_str_has_prefix(name, HA_GRADING_PROPERTY) ||
-           g_str_has_prefix(name, HA_NETWORKS_PROPERTY) || g_str_has_prefix(name, HA_POOL_PROPERTY);
+           g_str_has_prefix(name, HA_NETWORKS_PROPERTY) || g_str_has_prefix(name, HA_POOL_PROPERTY) ||
+           g_str_has_prefix(name, HA_PLACEMENT_PROPERTY);
 }
 
 static gboolean is_stranger(const char *name)

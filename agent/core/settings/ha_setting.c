@@ -67,6 +67,8 @@ static char *unknown_name(const char *typed, const char *plain)
         return g_strdup_printf("no setting named \"%s\"; did you mean %s?", shown, ha_option_name(meant));
     if (g_str_has_prefix(plain, without_prefix(HA_POOL_PROPERTY)))
         return g_strdup_printf("\"%s\" is not a setting; use 'hactl pool add' and 'hactl pool remove'", shown);
+    if (g_str_has_prefix(plain, without_prefix(HA_PLACEMENT_PROPERTY)))
+        return g_strdup_printf("\"%s\" is not a setting; use 'hactl rule set' and 'hactl rule remove'", shown);
     if (g_str_has_prefix(plain, without_prefix(HA_POLICY_PROPERTY)) ||
         g_str_has_prefix(plain, without_prefix(HA_GRADING_PROPERTY)))
         return g_strdup_printf(

@@ -77,3 +77,11 @@ gboolean ha_strings_find(const GPtrArray *strings, const char *string)
             return TRUE;
     return FALSE;
 }
+
+void ha_strings_unique(GPtrArray *strings)
+{
+    ha_strings_sort(strings);
+    for (guint i = strings->len; i-- > 1;)
+        if (strcmp(strings->pdata[i - 1], strings->pdata[i]) == 0)
+            g_ptr_array_remove_index(strings, i);
+}

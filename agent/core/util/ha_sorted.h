@@ -20,5 +20,7 @@ void ha_sorted_put(GPtrArray *array, gpointer element);
 /** ha_strings_sort, ha_strings_find - the same for arrays of plain char *. */
 void ha_strings_sort(GPtrArray *strings);
 gboolean ha_strings_find(const GPtrArray *strings, const char *string);
+/** ha_strings_unique - sort, and remove duplicates. */
+void ha_strings_unique(GPtrArray *strings);
 
 #endif

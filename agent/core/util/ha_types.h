@@ -118,6 +118,10 @@ typedef enum {
 /* Of a VM with such a rule: above the sum of its pairs. With the floor of 920000 that a leader of version 0.10 writes
  * for sites, it must stay below a pin. */
 #define HA_SCORE_STICKINESS_HARD 60000
+/* Of named rules (ha_colocations.h). A lost VM sees 40 % of a hard pair's score, which outweighs all soft scores. */
+#define HA_SCORE_RULE_HARD 4000
+#define HA_SCORE_STICKINESS_RULE 400000
+#define HA_SCORE_RULE_FLOOR 100000 /* on every host, since Pacemaker uses no host with a negative score */
 
 const char *ha_vm_state_word(HaVmState state);
 const char *ha_node_state_word(HaNodeState state);

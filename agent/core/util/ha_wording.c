@@ -59,7 +59,7 @@ gboolean ha_wording_names_host(const char *text)
 
 gboolean ha_wording_names_group(const char *text)
 {
-    return begins(text, "group ");
+    return begins(text, "group ") || begins(text, "rule ");
 }
 
 gboolean ha_wording_names_user(const char *text)

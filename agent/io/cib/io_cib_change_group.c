@@ -10,6 +10,7 @@
 #include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_group.h"
+#include "agent/io/cib/io_cib_placement.h"
 #include "agent/io/cib/io_cib_policy.h"
 #include "agent/io/cib/io_cib_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
@@ -150,7 +151,7 @@ static gboolean apply(Outcome *outcome, const HaChange *change)
         return TRUE;
     case HA_CHANGE_PROPERTY_SET:
     case HA_CHANGE_PROPERTY_DROP:
-        return g_str_has_prefix(change->name, HA_POLICY_PROPERTY);
+        return g_str_has_prefix(change->name, HA_POLICY_PROPERTY) || ha_change_is_placement(change);
     case HA_CHANGE_POLICY_COPY:
         return TRUE;
     default:
@@ -272,10 +273,13 @@ gboolean io_cib_change_group_follow(const IoCibBuild *build, const GPtrArray *ch
     read_outcome(build, &outcome);
     for (guint i = 0; i < changes->len; i++)
         concerned |= apply(&outcome, changes->pdata[i]);
+    concerned &= !io_cib_change_list_has(changes, HA_CHANGE_VM_RENAME); /* that rewrites the constraints itself */
     gboolean ok = !concerned || count_members(&outcome, counts, error);
     if (concerned && ok) {
-        io_cib_tag_put(build, outcome.members, outcome.groups);
-        io_cib_rules_put(build, counts, outcome.members);
+        g_autoptr(HaPlacements) placements = io_cib_placement_after(build, changes, outcome.members, outcome.groups);
+        io_cib_tag_put(build, outcome.members, outcome.groups, placements);
+        io_cib_rules_put(build, counts, outcome.members, placements);
+        io_cib_placement_stick(build, placements, outcome.members);
         put_copies(build, changes, &outcome);
     }
     g_ptr_array_unref(outcome.groups);

@@ -92,10 +92,11 @@ char *io_cib_change_list_at_rest(const GPtrArray *changes, const char *condition
     return g_string_free(whole, FALSE);
 }
 
-static gboolean concerns_groups(HaChangeKind kind)
+static gboolean concerns_groups(const HaChange *change)
 {
+    HaChangeKind kind = change->kind;
     return kind == HA_CHANGE_GROUP_SET || kind == HA_CHANGE_VM_GROUP_SET || kind == HA_CHANGE_POLICY_COPY ||
-           kind == HA_CHANGE_SITE_SET; /* their rules may name sites */
+           ha_change_is_placement(change) || kind == HA_CHANGE_SITE_SET; /* their rules may name sites */
 }
 
 static gboolean has_utilization(const xmlNode *vm, const char *name, guint64 value)
@@ -109,7 +110,7 @@ static gboolean has_utilization(const xmlNode *vm, const char *name, guint64 val
 static gboolean may_disturb(const HaChange *change, GHashTable *resources)
 {
     if (change->kind != HA_CHANGE_VM_DEFINE)
-        return concerns_groups(change->kind);
+        return concerns_groups(change);
     const xmlNode *vm = g_hash_table_lookup(resources, change->vm);
     return !has_utilization(vm, "memory", change->mem_mib) || !has_utilization(vm, "vcpu", change->vcpus);
 }
@@ -150,7 +151,7 @@ gboolean io_cib_change_list_reloads(const GPtrArray *changes)
 {
     for (guint i = 0; i < changes->len; i++) {
         HaChangeKind kind = ((const HaChange *)changes->pdata[i])->kind;
-        if (kind == HA_CHANGE_VM_DEFINE || kind == HA_CHANGE_DISARM_CLEAR || concerns_groups(kind))
+        if (kind == HA_CHANGE_VM_DEFINE || kind == HA_CHANGE_DISARM_CLEAR || concerns_groups(changes->pdata[i]))
             return TRUE;
     }
     return FALSE;
@@ -166,7 +167,7 @@ gboolean io_cib_change_list_at_once(const GPtrArray *changes)
         const HaChange *change = changes->pdata[i];
         if (is_pin(change))
             return FALSE;
-        groups |= concerns_groups(change->kind);
+        groups |= concerns_groups(change);
     }
     return groups;
 }

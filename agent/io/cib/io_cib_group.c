@@ -298,7 +298,7 @@ static void put_policy(const Writer *to, const HaGroup *group)
     g_autofree char *ready = ready_text(group);
     put(to, "allow-migrate", "true");
     put_activity(to);
-    put_number(to, "resource-stickiness", ha_rules_stickiness(group));
+    put_number(to, "resource-stickiness", ha_rules_group_stickiness(group));
     put_number(to, "priority", (HA_TIER_MAX + 1 - group->tier) * TIER_STEP);
     put_number(to, "migration-threshold", group->restarts + 1);
     put_number(to, "failure-timeout", group->restart_window_s);
@@ -358,7 +358,7 @@ static gboolean has_old_migrate_timeout(const xmlNode *template)
 static gboolean has_old_stickiness(const xmlNode *template)
 {
     g_autoptr(HaGroup) group = io_cib_group_read(template);
-    return ha_rules_stickiness(group) != HA_SCORE_STICKINESS &&
+    return ha_rules_group_stickiness(group) != HA_SCORE_STICKINESS &&
            g_strcmp0(meta(template, "resource-stickiness"), G_STRINGIFY(HA_SCORE_STICKINESS)) == 0;
 }
 

@@ -5,6 +5,7 @@
 
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_site_rules.h"
+#include "agent/io/cib/io_cib_rules_named.h"
 #include "agent/io/cib/io_cib_tag.h"
 #include "agent/local/io_cib_xml.h"
 
@@ -256,20 +257,32 @@ static gboolean has_vms(const GArray *groups, const char *name)
     return FALSE;
 }
 
-static Wanted wanted_new(const GArray *groups, const GPtrArray *members)
+/* Then its affinity is among the pairs of the named rules. Either all of its VMs are sticky, or none. */
+static gboolean is_sticky(const Wanted *wanted, const HaGroup *group, const HaPlacements *placements)
 {
+    g_autoptr(GPtrArray) vms = placements ? vms_of(wanted, group) : NULL;
+    return vms && ha_placements_is_sticky(placements, vms->pdata[0]);
+}
+
+static Wanted wanted_new(const GArray *groups, const GPtrArray *members, const HaPlacements *placements)
+{
+    g_autoptr(GPtrArray) policies = g_ptr_array_new();
     Wanted wanted = {.doc = xmlNewDoc(BAD_CAST "1.0"), .root = xmlNewNode(NULL, BAD_CAST "constraints"), .members = members};
     xmlDocSetRootElement(wanted.doc, wanted.root);
     for (guint i = 0; i < groups->len; i++) {
         const IoCibRulesGroup *one = &g_array_index(groups, IoCibRulesGroup, i);
+        g_ptr_array_add(policies, (gpointer)one->group);
         if (!one->n_vms)
             continue;
         put_nodes(&wanted, one->group);
-        put_affinity(&wanted, one->group, one->n_vms);
+        if (!is_sticky(&wanted, one->group, placements))
+            put_affinity(&wanted, one->group, one->n_vms);
         for (guint j = 0; j < one->group->after->len; j++)
             if (has_vms(groups, one->group->after->pdata[j]))
                 put_order(&wanted, one->group, j, one->group->after->pdata[j]);
     }
+    if (placements)
+        io_cib_rules_named_put(wanted.root, placements, policies);
     return wanted;
 }
 
@@ -307,19 +320,12 @@ static gboolean same(const xmlNode *a, const xmlNode *b)
     return TRUE;
 }
 
-static const xmlNode *by_id(const xmlNode *constraints, const char *id)
-{
-    for (const xmlNode *child = io_xml_child(constraints, NULL); child; child = io_xml_next(child, NULL))
-        if (io_xml_attr_is(child, "id", id))
-            return child;
-    return NULL;
-}
-
 static void remove_stale(const IoCibBuild *build, const xmlNode *existing, const Wanted *wanted)
 {
+    g_autoptr(GHashTable) by_id = io_xml_index(wanted->root);
     for (const xmlNode *child = io_xml_child(existing, NULL); child; child = io_xml_next(child, NULL)) {
         const char *id = io_xml_attr(child, "id");
-        const xmlNode *want = id ? by_id(wanted->root, id) : NULL;
+        const xmlNode *want = id ? g_hash_table_lookup(by_id, id) : NULL;
         if (!id || !g_str_has_prefix(id, PREFIX) || (want && same(want, child)))
             continue;
         g_autofree char *quoted = io_xml_quote(id);
@@ -327,13 +333,15 @@ static void remove_stale(const IoCibBuild *build, const xmlNode *existing, const
     }
 }
 
-void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrArray *members)
+void io_cib_rules_put(
+    const IoCibBuild *build, const GArray *groups, const GPtrArray *members, const HaPlacements *placements)
 {
     const xmlNode *existing = io_xml_path(build->cib, "configuration", "constraints", NULL);
-    Wanted wanted = wanted_new(groups, members);
+    g_autoptr(GHashTable) by_id = io_xml_index(existing);
+    Wanted wanted = wanted_new(groups, members, placements);
     remove_stale(build, existing, &wanted);
     for (const xmlNode *want = io_xml_child(wanted.root, NULL); want; want = io_xml_next(want, NULL)) {
-        const xmlNode *now = by_id(existing, io_xml_attr(want, "id"));
+        const xmlNode *now = g_hash_table_lookup(by_id, io_xml_attr(want, "id"));
         if (now && same(want, now))
             continue;
         xmlNode *section = io_cib_build_section(build, "constraints");

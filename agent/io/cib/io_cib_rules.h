@@ -22,8 +22,10 @@ typedef struct {
  * begin with hactl-rule- go, those that are right are left alone.
  * @groups: IoCibRulesGroup, every group there will be.
  * @members: IoCibMember*, ascending vm: every VM there will be.
+ * @placements: nullable; the named rules (io_cib_rules_named.h).
  */
-void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrArray *members);
+void io_cib_rules_put(
+    const IoCibBuild *build, const GArray *groups, const GPtrArray *members, const HaPlacements *placements);
 
 /** io_cib_rules_outdated - has an earlier hactl written a large group's soft anti-affinity as one constraint, or a
  * rule by site that outweighs the stickiness? */

@@ -63,7 +63,7 @@ const char *io_cib_tag_group_of(const xmlNode *primitive, GHashTable *tagged)
 
 /* Does a constraint name the tag of `default`, or, of an administrator's, its template, for which he is told to take
  * the tag? */
-static gboolean default_is_named(const IoCibBuild *build, const GPtrArray *groups)
+static gboolean default_is_named(const IoCibBuild *build, const GPtrArray *groups, const HaPlacements *placements)
 {
     g_autofree char *tag = io_cib_tag_id(HA_GROUP_DEFAULT), *template = io_cib_group_id(HA_GROUP_DEFAULT);
     g_autofree char *by_tag = io_cib_foreign_constraints(build->cib, tag);
@@ -75,6 +75,10 @@ static gboolean default_is_named(const IoCibBuild *build, const GPtrArray *group
         if (ha_strings_find(group->after, HA_GROUP_DEFAULT) || (rules && strcmp(group->name, HA_GROUP_DEFAULT) == 0))
             return TRUE;
     }
+    HaPlacementIter iter = ha_placements_all(placements, NULL);
+    HA_EACH_PLACEMENT (rule, iter)
+        if (!ha_placement_relates(rule) && ha_strings_find(rule->groups, HA_GROUP_DEFAULT))
+            return TRUE;
     return *by_tag || *by_template;
 }
 
@@ -109,9 +113,8 @@ static void remove_stale(
 }
 
 /* Returns: (transfer full) of @members those that a tag is to list. */
-static GPtrArray *to_list(const IoCibBuild *build, const GPtrArray *members, const GPtrArray *groups)
+static GPtrArray *to_list(const GPtrArray *members, gboolean lists_default)
 {
-    gboolean lists_default = default_is_named(build, groups);
     GPtrArray *list = g_ptr_array_new();
     for (guint i = 0; i < members->len; i++)
         if (lists_default || strcmp(((const IoCibMember *)members->pdata[i])->group, HA_GROUP_DEFAULT) != 0)
@@ -119,9 +122,10 @@ static GPtrArray *to_list(const IoCibBuild *build, const GPtrArray *members, con
     return list;
 }
 
-void io_cib_tag_put(const IoCibBuild *build, const GPtrArray *members, const GPtrArray *groups)
+void io_cib_tag_put(
+    const IoCibBuild *build, const GPtrArray *members, const GPtrArray *groups, const HaPlacements *placements)
 {
-    g_autoptr(GPtrArray) list = to_list(build, members, groups);
+    g_autoptr(GPtrArray) list = to_list(members, default_is_named(build, groups, placements));
     g_autoptr(GHashTable) listed = g_hash_table_new(g_str_hash, g_str_equal);
     for (const xmlNode *tag = io_xml_child(tags_of(build->cib), "tag"); tag; tag = io_xml_next(tag, "tag")) {
         const char *group = io_cib_tag_group(io_xml_attr(tag, "id"));

@@ -38,7 +38,9 @@ const char *io_cib_tag_group_of(const xmlNode *primitive, GHashTable *tagged);
  * io_cib_tag_put - bring the tags to what @members ask for; what is right is left alone.
  * @members: IoCibMember*, ascending vm: all there will be.
  * @groups: HaGroup*: all there will be; their rules say whether `default` has a tag.
+ * @placements: nullable; the named rules, which do likewise.
  */
-void io_cib_tag_put(const IoCibBuild *build, const GPtrArray *members, const GPtrArray *groups);
+void io_cib_tag_put(
+    const IoCibBuild *build, const GPtrArray *members, const GPtrArray *groups, const HaPlacements *placements);
 
 #endif

@@ -121,11 +121,32 @@ static gboolean leave_group(
     return TRUE;
 }
 
+static gboolean leave_rule(
+    const Hactl__ViewRule *known, const char *node, const char *successor, const char *title, GError **error)
+{
+    if (known->of_group || !has(known->rule->hosts, known->rule->n_hosts, node))
+        return TRUE;
+    Hactl__Placement changed = *known->rule;
+    Hactl__Request request = HACTL__REQUEST__INIT;
+    g_autofree char **hosts = g_memdup2(changed.hosts, changed.n_hosts * sizeof(char *));
+    changed.hosts = hosts;
+    changed.n_hosts = without(hosts, changed.n_hosts, node, successor);
+    request.kind = changed.n_hosts || changed.n_sites ? HA_REQUEST_RULE_SET : HA_REQUEST_RULE_REMOVE;
+    request.placement = &changed;
+    g_autofree char *answer = cli_client_ask(&request, NULL, title, error);
+    if (answer)
+        printf("%s\n", answer);
+    return answer != NULL;
+}
+
 static gboolean leave_groups(
     const Hactl__View *view, const char *node, const char *successor, const char *title, GError **error)
 {
     for (gsize i = 0; i < view->n_groups; i++)
         if (!leave_group(view->groups[i], node, successor, title, error))
+            return FALSE;
+    for (gsize i = 0; i < view->n_rules; i++)
+        if (!leave_rule(view->rules[i], node, successor, title, error))
             return FALSE;
     return TRUE;
 }

@@ -5,6 +5,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_power.h"
+#include "agent/cli/show/cli_rule.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/util/ha_types.h"
 
@@ -39,6 +40,21 @@ const char *cli_node_only_group(const Hactl__View *view, const char *node)
     return NULL;
 }
 
+/* Returns: borrowed; a hard named rule that leaves its VMs no other host. */
+static const char *only_rule(const Hactl__View *view, const char *node)
+{
+    for (gsize i = 0; i < view->n_rules; i++) {
+        g_autoptr(HaPlacement) rule = cli_rule_read(view->rules[i]);
+        gboolean has_other = !rule->enabled || rule->of_group || !ha_placement_bans(rule);
+        for (gsize j = 0; j < view->n_nodes; j++)
+            has_other |= !g_str_equal(view->nodes[j]->node, node) &&
+                         ha_placement_accepts(rule, view->nodes[j]->node, view->nodes[j]->site);
+        if (!has_other)
+            return view->rules[i]->rule->name;
+    }
+    return NULL;
+}
+
 /* Pacemaker would forget that nobody knows whether it is off, and start its VMs a second time. */
 static char *lost_text(const Hactl__ViewNode *node)
 {
@@ -64,7 +80,7 @@ static char *beating_text(void)
 
 static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *node, gboolean device)
 {
-    const char *group = cli_node_only_group(view, node->node);
+    const char *group = cli_node_only_group(view, node->node), *rule = only_rule(view, node->node);
     if (is_self(view, node))
         return g_strdup("it is the local host; run this command on another host");
     if (is_lost(node))
@@ -78,6 +94,9 @@ static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *nod
         return g_strdup_printf(
             "the VMs of group %s may run only on that host; allow other hosts with 'hactl group set %s only_on=...'",
             group, group);
+    if (rule)
+        return g_strdup_printf(
+            "rule %s allows its VMs only on that host; change it, or run 'hactl rule remove %s'", rule, rule);
     if (view->n_nodes == 3 && cli_power_any_without_disk(view))
         return g_strdup("two hosts would be left with watchdog fencing and no disk, where the survivor of a failure "
                         "resets itself; use 'hactl node replace' if another host takes its place, or first run "

@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
+#include "agent/cli/show/cli_rule.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/disk/dk_check.h"
 #include "agent/ops/vm/cli_disk.h"
@@ -40,6 +41,8 @@ static gboolean look(
 
 static gboolean may_run_on(const Hactl__View *view, const Hactl__ViewVm *vm, const char *node)
 {
+    if (cli_rule_bans(view, vm->name, vm->group, node))
+        return FALSE;
     for (gsize i = 0; i < view->n_groups; i++) {
         const Hactl__Group *group = view->groups[i];
         if (g_strcmp0(group->name, vm->group) != 0 || !group->n_only_on || group->only_on_strength != HA_RULE_HARD)

@@ -8,6 +8,7 @@
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_group.h"
+#include "agent/cli/show/cli_rule.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/definition/io_definition_pci.h"
 #include "agent/definition/io_device_pci.h"
@@ -103,14 +104,15 @@ static gboolean allows(const HaGroup *group, const char *node)
            g_ptr_array_find_with_equal_func(group->only_on, node, g_str_equal, NULL);
 }
 
-static gboolean identify(
-    const Hactl__View *view, const HaGroup *group, const char *home, IoDefinitionPci *device, GError **error)
+static gboolean identify(const Hactl__View *view, const char *vm, const HaGroup *group, const char *home,
+    IoDefinitionPci *device, GError **error)
 {
     g_autoptr(GArray) all = g_array_new(FALSE, FALSE, sizeof(CliPciSeen));
     const char *id = NULL;
     g_array_set_clear_func(all, seen_clear);
     for (gsize i = 0; i < view->n_nodes; i++) {
-        if (!allows(group, view->nodes[i]->node))
+        const char *node = view->nodes[i]->node;
+        if (!allows(group, node) || cli_rule_bans(view, vm, group ? group->name : NULL, node))
             continue;
         CliPciSeen seen = ask(view, view->nodes[i], device->address);
         g_array_append_val(all, seen);
@@ -175,7 +177,7 @@ GBytes *cli_pci_record(GBytes *xml, const char *group_name, const GPtrArray *new
             continue;
         if (before)
             device->ids = g_strdup(before->ids);
-        else if (!identify(result->view, group, home, device, error))
+        else if (!identify(result->view, vm ? vm->name : NULL, group, home, device, error))
             return NULL;
     }
     return io_definition_pci_write(xml, devices);

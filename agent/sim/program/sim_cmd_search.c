@@ -13,7 +13,7 @@
 typedef struct {
     gint64 from, seeds;
     int hosts;
-    gboolean verbose, keep_going, plain, uncounted, sites, life, no_movers;
+    gboolean verbose, keep_going, plain, uncounted, sites, life, rules, no_movers;
     char *plant, *list;
     /* what --plant means */
     SimPlant planted;
@@ -44,6 +44,7 @@ static SimClass run_one(const Options *options, guint64 seed)
         .no_movers = options->no_movers,
         .sites = options->sites,
         .life = options->life,
+        .rules = options->rules,
         .verbose = options->verbose,
     };
     g_autoptr(Sim) sim = sim_seed_run(seed, &how);
@@ -189,6 +190,8 @@ int sim_cmd_search(int argc, char **argv)
             "Simulate two sites and a quorum server, and let a site lose its power or its link", NULL},
         {"life", 0, 0, G_OPTION_ARG_NONE, &options.life,
             "Simulate ordinary events during drains, evacuations and balancing, and check that the work gets done", NULL},
+        {"rules", 0, 0, G_OPTION_ARG_NONE, &options.rules,
+            "Add named placement rules that overlap, and let admins change them", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
         {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,

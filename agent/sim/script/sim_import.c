@@ -10,6 +10,7 @@
 #include "agent/core/util/ha_field.h"
 #include "agent/core/util/ha_vm_name.h"
 #include "agent/sim/sim_alert.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_watchdog.h"
@@ -149,7 +150,7 @@ static void take_fencing(Sim *sim, JsonArray *nodes)
 /* ---- groups ---- */
 
 /* What is missing or unknown stays at its default, as with an account that an older hactl printed. */
-static void take_field(JsonObject *from, const HaField *field, HaGroup *policy)
+static void take_field(JsonObject *from, const HaField *field, gpointer policy)
 {
     if (field->list)
         take_list(from, field->key, *HA_FIELD_AT(GPtrArray *, policy, field));
@@ -232,6 +233,27 @@ static gboolean take_vms(Sim *sim, JsonArray *vms, GError **error)
     return TRUE;
 }
 
+/* ---- named rules ---- */
+
+static gboolean take_rules(Sim *sim, JsonArray *rules, GError **error)
+{
+    for (guint i = 0; rules && i < json_array_get_length(rules); i++) {
+        JsonObject *from = element(rules, i, "rule", ha_name_check, error);
+        if (!from)
+            return FALSE;
+        g_autoptr(HaPlacement) rule = ha_placement_new(text(from, "name"), HA_PLACEMENT_KINDS);
+        for (const HaField *field = ha_placement_fields; field->key; field++)
+            take_field(from, field, rule);
+        rule->enabled = truth(from, "enabled");
+        rule->pending = g_strcmp0(text(from, "state"), "pending") == 0;
+        ha_placement_sort(rule);
+        g_autofree char *flaw = ha_placement_flaw(rule);
+        if (!flaw && !truth(from, "of_group"))
+            sim_named_put(sim, rule);
+    }
+    return TRUE;
+}
+
 /* ---- the whole ---- */
 
 static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GError **error)
@@ -246,7 +268,7 @@ static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GErr
     g_autoptr(Sim) sim = sim_new(seed, n);
     sim->imported = TRUE;
     if (!take_nodes(sim, nodes, error) || !take_groups(sim, list(root, "groups"), error) ||
-        !take_vms(sim, list(root, "vms"), error))
+        !take_vms(sim, list(root, "vms"), error) || !take_rules(sim, list(root, "rules"), error))
         return NULL;
     take_fencing(sim, nodes);
     const char *dc = text(root, "dc"), *leader = text(root, "leader");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/seed/sim_seed.h"
 
+#include "agent/sim/seed/sim_named_seed.h"
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_check.h"
@@ -221,6 +222,8 @@ static void run_faulty(Sim *sim, const SimSeedOptions *options)
 {
     if (!options->plain)
         sim_groups_plan(sim, FAULTS_END_MS);
+    if (options->rules)
+        sim_named_seed_plan(sim, FAULTS_END_MS);
     plan_requests(sim);
     sim_faults_plan(sim, FAULTS_END_MS);
     if (freezes_too(sim->seed))
@@ -337,6 +340,8 @@ static Sim *run_sites(guint64 seed, const SimSeedOptions *options)
 {
     Sim *sim = sim_seed_cluster(seed, options);
     sim_site_seed_draw(sim);
+    if (options->rules)
+        sim_named_seed_draw(sim);
     sim_start(sim);
     sim_plant_start(sim);
     plan_requests(sim);
@@ -353,7 +358,11 @@ static Sim *run_life(guint64 seed, const SimSeedOptions *options)
     own.plain |= sim_life_seed_balances(seed);
     Sim *sim = sim_seed_cluster(seed, &own);
     sim_life_seed_draw(sim);
+    if (options->rules)
+        sim_named_seed_draw(sim);
     sim_start(sim);
+    if (options->rules)
+        sim_named_seed_plan(sim, FAULTS_END_MS);
     sim_plant_start(sim);
     if (sim_life_seed_play(sim))
         heal(sim);
@@ -373,6 +382,8 @@ Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
     sim->no_reasons = sim_chance(sim, 500);
     guint kind = (guint)sim_draw(sim, 0, 999);
     sim_pool_draw(sim);
+    if (options->rules)
+        sim_named_seed_draw(sim);
     sim_start(sim);
     sim_plant_start(sim);
     gint64 requests_end_ms = sim->now_ms + FAULTS_END_MS + NOTICED_MS;

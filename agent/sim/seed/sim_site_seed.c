@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/seed/sim_site_seed.h"
 
-#include "agent/core/model/ha_rules.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_faults.h"
 #include "agent/sim/sim_group.h"
@@ -28,8 +27,8 @@ static void fit_hard_groups(Sim *sim)
 {
     for (guint i = 0; i < sim->n_vms; i++) {
         guint64 together_mib = 0;
-        for (guint j = 0; ha_rules_bound(sim->vms[i].group->policy) && j < sim->n_vms; j++)
-            together_mib += sim->vms[j].group == sim->vms[i].group ? sim->vms[j].mem_mib : 0;
+        for (guint j = 0; sim->vms[i].bond && j < sim->n_vms; j++)
+            together_mib += sim->vms[j].bond == sim->vms[i].bond ? sim->vms[j].mem_mib : 0;
         for (guint node = 0; node < sim->n_nodes; node++)
             sim->nodes[node].mem_mib = MAX(sim->nodes[node].mem_mib, together_mib);
     }

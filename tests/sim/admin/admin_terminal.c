@@ -20,11 +20,11 @@
 
 /* Only commands that talk to hactld and to nothing else may run here. */
 static const char *const looking[] = {"status", "explain", "events", "capacity", "health", "failover list", "vm list",
-    "vm show", "node list", "node show", "group list", "group show", "alert list", "alert show", "migrate list",
-    "migrate history", "job follow", NULL};
+    "vm show", "node list", "node show", "group list", "rule list", "group show", "alert list", "alert show",
+    "migrate list", "migrate history", "job follow", NULL};
 static const char *const changing[] = {"drain", "undrain", "migrate", "migrate cancel", "balance", "vm start",
-    "vm stop", "vm restart", "group set", "alert raise", "alert clear", "alert ack", "alert mute", "alert unmute",
-    "arm", "update", "update stop", NULL};
+    "vm stop", "vm restart", "group set", "rule add", "rule set", "rule enable", "rule disable", "rule remove",
+    "alert raise", "alert clear", "alert ack", "alert mute", "alert unmute", "arm", "update", "update stop", NULL};
 
 static Admin *typing; /* NULL between commands */
 static gint64 interrupt_ms;

@@ -170,6 +170,10 @@ static GPtrArray *changes_for(const Sim *sim)
         g_ptr_array_add(changes, ha_change_group_set(((const SimGroup *)sim->groups->pdata[i])->policy));
     for (guint i = 0; i < sim->n_vms; i++)
         add_vm(changes, &sim->vms[i]);
+    for (guint i = 0; i < sim->named->len; i++) {
+        const HaPlacement *rule = sim->named->pdata[i];
+        g_ptr_array_add(changes, ha_change_placement(rule->name, rule));
+    }
     return changes;
 }
 

@@ -5,6 +5,8 @@
  */
 #include "tests/unit/support/cib_lab.h"
 
+#include "agent/sim/seed/sim_named_seed.h"
+#include "agent/sim/sim_named.h"
 #include "tests/sim/contract/contract_compare.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_schedule.h"
@@ -580,6 +582,25 @@ static void drawn_with_sites(void **state)
     assert_true(differences <= allowed);
 }
 
+/* Overlapping rules of every kind, whether they can be obeyed or not. */
+static void drawn_with_rules(void **state)
+{
+    guint differences = 0, allowed = lab_pacemaker() >= 3 ? DRAWN / 20 : 0;
+    for (guint64 seed = 2 * DRAWN + 1; seed <= 3 * DRAWN; seed++) {
+        g_autoptr(Sim) sim = draw(seed);
+        g_autofree char *what = g_strdup_printf("seed %" G_GUINT64_FORMAT ", with rules", seed);
+        if (seed % 4 == 0)
+            draw_sites(sim);
+        for (gint64 n = sim_draw(sim, 1, 5); n > 0; n--) {
+            g_autoptr(HaPlacement) rule = sim_named_seed_rule(sim, sim->rand, (guint)n);
+            sim_named_put(sim, rule);
+        }
+        sim->uncounted = seed % 5 != 0;
+        differences += contract_compare(sim, what);
+    }
+    assert_true(differences <= allowed);
+}
+
 int main(void)
 {
     crm_xml_init();
@@ -587,6 +608,7 @@ int main(void)
         cmocka_unit_test(named),
         cmocka_unit_test(drawn),
         cmocka_unit_test(drawn_with_sites),
+        cmocka_unit_test(drawn_with_rules),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -20,6 +20,7 @@ target_compile_definitions(test_cli_vm_import PRIVATE HACTL_PROGRAM="$<TARGET_FI
 
 ha_program_test(support/cli_after)
 ha_unit_test(support/cli_revision ha_commands)
+ha_unit_test(support/cli_rule_words ha_commands)
 ha_program_test(support/cli_site)
 ha_unit_test(support/cli_start_order ha_commands)
 ha_unit_test(support/cli_steps ha_commands)

@@ -94,6 +94,7 @@ ha_unit_test(requests/core_group_request ha_core)
 ha_unit_test(requests/core_hold ha_state ha_manifest ha_core)
 ha_unit_test(requests/core_pool_requests ha_core ha_manifest)
 ha_unit_test(requests/core_resume ha_core)
+ha_unit_test(requests/core_rule_request ha_core)
 ha_unit_test(requests/core_site_requests ha_core ha_manifest)
 
 ha_unit_test(rules/core_alerts_kept ha_core)

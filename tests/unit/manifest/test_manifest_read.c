@@ -102,7 +102,7 @@ static void problems_have_places(void **state)
         {"- a\n", "c.yaml:1:1: the manifest is a list; expected a mapping (KEY: VALUE)\n"},
         {"version: 1\ngroup: {}\n", "c.yaml:2:1: the manifest: unknown key \"group\"; did you mean groups?\n"},
         {"version: 1\nstorage_pools: {}\n", "c.yaml:2:1: the manifest: unknown key \"storage_pools\"; valid keys are version, "
-                                            "migration_policies, groups, health, networks, hosts, pools, vms\n"},
+                                            "migration_policies, groups, health, networks, hosts, pools, vms, rules\n"},
         {"version: 1\ngroups:\n  db:\n    teir: 1\n", "c.yaml:4:5: group db: unknown key \"teir\"; did you mean tier?\n"},
         {"version: 1\ngroups:\n  db: {tier: high}\n",
             "c.yaml:3:14: group db: tier is \"high\"; expected a number from 1 to 5\n"},

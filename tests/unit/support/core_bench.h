@@ -40,6 +40,7 @@ static inline void give_report(Bench *bench, const char *node)
     report->libvirt = from->libvirt;
     report->mem_total_bytes = from->mem_total_bytes;
     report->cores = from->cores;
+    report->knows_rules = from->knows_rules;
     report->leaving_s = from->leaving_s;
     report->newest_note = from->newest_note;
     report->time_s = from->time_s;
@@ -170,6 +171,7 @@ static inline void give_config(Bench *bench)
         g_ptr_array_add(config->vms, copy_vm(from->vms->pdata[i]));
     for (guint i = 0; i < from->groups->len; i++)
         g_ptr_array_add(config->groups, ha_group_copy(from->groups->pdata[i]));
+    ha_config_sort(config);
     step(bench, (HaEvent){.kind = HA_EVENT_CONFIG, .config = config});
 }
 

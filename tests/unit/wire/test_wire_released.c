@@ -35,15 +35,39 @@ static const struct {
     const char *name;
     guint now, released;
 } bounds[] = {
-    {END(HA_AFFINITIES), 3}, {END(HA_ALERTS), 2}, {END(HA_APART_BYS), 2}, {END(HA_APPLY_KINDS), 5},
-    {END(HA_BALANCES), 3}, {END(HA_DEVICE_MEMORIES), 3}, {END(HA_DRAIN_STATES), 6}, {END(HA_ENDS), 4},
-    {END(HA_EVACUATIONS), 4}, {END(HA_FENCE_GAPS), 8}, {END(HA_FENCE_OUTCOMES), 3}, {END(HA_FENCE_STATES), 4},
-    {END(HA_FINDING_SEVERITIES), 3}, {END(HA_GUEST_STATES), 4}, {END(HA_HEALTH_DUMPS), 2}, {END(HA_JOB_STATES), 5},
-    {END(HA_LADDERS), 5}, {END(HA_MOVE_STATES), 9}, {END(HA_NODE_STATES), 3}, {END(HA_NOTES), 53},
-    {END(HA_ON_SHUTDOWNS), 2}, {END(HA_ON_STORAGE_LOSSES), 3}, {END(HA_ON_UNHEALTHIES), 2}, {END(HA_POOL_FAULTS), 3},
-    {END(HA_POOL_KINDS), 4}, {END(HA_READIES), 3}, {END(HA_REASONS), 5}, {END(HA_ROLES), 3},
-    {END(HA_RULE_STRENGTHS), 2}, {END(HA_TRANSPORTS), 6}, {END(HA_VM_STATES), 9},
-    {END(HA_REQUESTS), 42 + 3}, /* two of 'hactl config' need Report.knows_config, and JOB_CANCELED is never sent */
+    {END(HA_AFFINITIES), 3},
+    {END(HA_ALERTS), 2},
+    {END(HA_APART_BYS), 2},
+    {END(HA_APPLY_KINDS), 5},
+    {END(HA_BALANCES), 3},
+    {END(HA_DEVICE_MEMORIES), 3},
+    {END(HA_DRAIN_STATES), 6},
+    {END(HA_ENDS), 4},
+    {END(HA_EVACUATIONS), 4},
+    {END(HA_FENCE_GAPS), 8},
+    {END(HA_FENCE_OUTCOMES), 3},
+    {END(HA_FENCE_STATES), 4},
+    {END(HA_FINDING_SEVERITIES), 3},
+    {END(HA_GUEST_STATES), 4},
+    {END(HA_HEALTH_DUMPS), 2},
+    {END(HA_JOB_STATES), 5},
+    {END(HA_LADDERS), 5},
+    {END(HA_MOVE_STATES), 9},
+    {END(HA_NODE_STATES), 3},
+    {END(HA_NOTES), 53},
+    {END(HA_ON_SHUTDOWNS), 2},
+    {END(HA_ON_STORAGE_LOSSES), 3},
+    {END(HA_ON_UNHEALTHIES), 2},
+    {END(HA_POOL_FAULTS), 3},
+    {END(HA_POOL_KINDS), 4},
+    {END(HA_READIES), 3},
+    {END(HA_REASONS), 5},
+    {END(HA_ROLES), 3},
+    {END(HA_RULE_STRENGTHS), 2},
+    {END(HA_TRANSPORTS), 6},
+    {END(HA_VM_STATES), 9},
+    /* 'hactl config' needs Report.knows_config, 'hactl rule' needs knows_rules, and JOB_CANCELED is never sent */
+    {END(HA_REQUESTS), 42 + 2 + 2 + 1},
 };
 
 static void no_enum_has_grown(void **state)

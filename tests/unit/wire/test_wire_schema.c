@@ -37,6 +37,7 @@ static const Place places[] = {
     {"job-record.json", {"properties", "files", "items"}, &wire_job_file},
     {"node.json", {NULL}, &wire_report, .may_be_absent = TRUE},
     {"node.json", {"properties", "storage", "items"}, &wire_pool},
+    {"rule.json", {NULL}, &wire_placement},
     {"transfer.json", {NULL}, &wire_transfer, .may_be_absent = TRUE},
     {"vm.json", {NULL}, &wire_vm_in_view, .may_be_absent = TRUE},
     {"vm.json", {"properties", "migration"}, &wire_migration},

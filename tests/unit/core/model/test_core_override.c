@@ -213,9 +213,11 @@ static void the_vm_that_left_repairs_the_rule(void **state)
     g_autofree char *problem = finding(view, "rule-violated");
     assert_says(problem, "while node3 is drained with --suspend-rules");
     assert_says(problem, "'hactl undrain node3 --return'");
-    assert_null(ha_plan_repair(view, &limits, group_of(view), NULL));
+    HaPlacement rule;
+    assert_true(ha_placement_of_group(group_of(view), 0, &rule));
+    assert_null(ha_plan_repair(view, &limits, &rule, NULL));
     node->wish.kind = HA_WISH_NONE;
-    g_autoptr(HaPlan) repair = ha_plan_repair(view, &limits, group_of(view), NULL);
+    g_autoptr(HaPlan) repair = ha_plan_repair(view, &limits, &rule, NULL);
     assert_string_equal(move_of(repair, "g3")->to, "node3");
     ha_view_free(view);
 }

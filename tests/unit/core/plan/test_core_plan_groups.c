@@ -55,8 +55,8 @@ static void hard_apart_blocks_what_is_too_much(void **state)
     assert_string_equal(move_of(plan, "web2")->to, "node3");
     const HaPlanMove *stays = move_of(plan, "web3");
     assert_int_equal(stays->block, HA_BLOCK_NO_TARGET);
-    assert_non_null(strstr(stays->detail, "node2: a hard rule of the VM's group excludes the host (group web: apart from web1)"));
-    assert_non_null(strstr(stays->detail, "node3: a hard rule of the VM's group excludes the host (group web: apart from web2)"));
+    assert_non_null(strstr(stays->detail, "node2: a hard placement rule excludes the host (group web: apart from web1)"));
+    assert_non_null(strstr(stays->detail, "node3: a hard placement rule excludes the host (group web: apart from web2)"));
     ha_view_free(view);
 }
 

@@ -84,7 +84,7 @@ static void a_preferred_site_outranks_the_own_one(void **state)
     g_ptr_array_add(web->prefer_site, g_strdup("c"));
     expect_drain(view, "node4", "from site a to site c");
     fixture_node(view, "node4")->standby = TRUE;
-    expect_drain(view, "node2", "violates a preference");
+    expect_drain(view, "node2", "violates a soft placement rule");
     ha_view_free(view);
 }
 
@@ -95,7 +95,7 @@ static void soft_apart_spreads_and_yields(void **state)
     apart_by_site(view, web, HA_RULE_SOFT, "node3");
     expect_drain(view, "node4", "from site a to site b");
     fixture_sites(view, "abbb");
-    expect_drain(view, "node4", "violates a preference");
+    expect_drain(view, "node4", "violates a soft placement rule");
     ha_view_free(view);
 }
 

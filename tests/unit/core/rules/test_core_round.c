@@ -241,7 +241,7 @@ static void a_hard_rule_forbids_a_node(void **state)
     vm->group = g_strdup("web");
     give_config(&bench);
     g_autoptr(GPtrArray) lines = ha_explain(bench.core, "vm1", "node3");
-    assert_non_null(strstr(lines->pdata[0], "vm1 cannot run on node3: a hard rule of the VM's group excludes the host"));
+    assert_non_null(strstr(lines->pdata[0], "vm1 cannot run on node3: a hard placement rule excludes the host"));
     bench_free(&bench);
 }
 

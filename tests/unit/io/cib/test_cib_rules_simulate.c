@@ -526,6 +526,68 @@ static void the_pairs_follow_the_members(void **state)
     expect(lab, "Start web3 ( node3 )\n");
 }
 
+/* ---- named rules ---- */
+
+/* @text: as in the CIB; NULL removes the rule. */
+static Lab *with_rule(Lab *lab, const char *name, const char *text)
+{
+    g_autofree char *property = g_strconcat(HA_PLACEMENT_PROPERTY, name, NULL);
+    g_autoptr(HaPlacement) rule = ha_placement_parse(property, text);
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    g_ptr_array_add(changes, ha_change_placement(name, rule));
+    g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+    assert_int_equal(carry_out(lab, write), pcmk_ok);
+    return lab;
+}
+
+static Lab *with_shop(Lab *lab)
+{
+    with_rule(lab, "dbs", "apart hard vms=db1,db2");
+    return with_rule(lab, "shop", "together hard vms=db1,web1");
+}
+
+/* Whichever of a pair is placed first, a lost VM learns where the other one runs. */
+static void overlapping_rules_place_lost_vms(void **state)
+{
+    g_autoptr(GPtrArray) groups = groups_new();
+    expect(with_shop(cluster(3, "db1=- web1=- db2=node1 db3=node2 db4=node2 db5=node2", 3, groups)),
+        "Start db1 ( node2 )\nStart web1 ( node2 )\n");
+    expect(with_shop(cluster(3, "db1=node1 web1=node1 db2=- db3=node2 db4=node2 db5=node2", 3, groups)),
+        "Start db2 ( node2 )\n");
+    expect(with_shop(cluster(3, "db1=- web1=node3 db2=node1 db3=node3", 0, groups)), "Start db1 ( node3 )\n");
+}
+
+static void named_affinities_move_and_stop_nothing(void **state)
+{
+    g_autoptr(GPtrArray) groups = groups_new();
+    expect(with_shop(cluster(3, "db1=node1 db2=node1 web1=node2", 0, groups)), "");
+    expect(with_shop(cluster(1, "db1=node1 db2=- web1=node1", 0, groups)), "Start db2 ( node1 )\n");
+    expect(with_rule(cluster(1, "db1=- db2=-", 0, groups), "r", "not-on soft groups=db hosts=node1"),
+        "Start db1 ( node1 )\nStart db2 ( node1 )\n");
+}
+
+static void only_an_enforced_ban_moves_a_vm(void **state)
+{
+    g_autoptr(GPtrArray) groups = groups_new();
+    expect(with_rule(cluster(2, "db1=node1", 0, groups), "r", "not-on hard pending groups=db hosts=node1"), "");
+    expect(with_rule(cluster(2, "db1=node1", 0, groups), "r", "not-on hard disabled groups=db hosts=node1"), "");
+    expect(with_rule(cluster(2, "db1=node1", 0, groups), "r", "not-on hard groups=db hosts=node1"),
+        "Migrate db1 ( node1 -> node2 )\n");
+}
+
+static void a_removed_rule_leaves_nothing(void **state)
+{
+    g_autoptr(GPtrArray) groups = groups_new();
+    affinity(groups, HA_AFFINITY_APART, HA_RULE_HARD);
+    Lab *lab = with_shop(cluster(3, "db1=node1 db2=node2 web1=node1 web2=node2", 0, groups));
+    assert_present(lab, "//rsc_colocation[@id='hactl-rule-link.1-web']");
+    assert_absent(lab, "//rsc_colocation[@id='hactl-rule-apart-web']");
+    with_rule(with_rule(lab, "dbs", NULL), "shop", NULL);
+    assert_present(lab, "//rsc_colocation[@id='hactl-rule-apart-web']");
+    assert_absent(lab, "//*[contains(@id, 'sticky') or contains(@id, 'placement') or @id='hactl-rule-floor' or @with-rsc]");
+    expect(lab, "");
+}
+
 int main(void)
 {
     crm_xml_init();
@@ -550,6 +612,10 @@ int main(void)
         cmocka_unit_test(soft_rules_about_sites_move_nothing),
         cmocka_unit_test(a_preferred_site_is_chosen_and_yields),
         cmocka_unit_test(the_pairs_follow_the_members),
+        cmocka_unit_test(overlapping_rules_place_lost_vms),
+        cmocka_unit_test(named_affinities_move_and_stop_nothing),
+        cmocka_unit_test(only_an_enforced_ban_moves_a_vm),
+        cmocka_unit_test(a_removed_rule_leaves_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
