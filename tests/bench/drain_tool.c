@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * drain-tool - what the leader's plan of a drain costs, for tests/bench/planner. Not installed.
- *   drain-tool NODES VMS [SPARE_HOSTS]   VMs of 1 to 8 GiB, loads measured; node1 is drained. One JSON object.
+ *   drain-tool NODES VMS [SPARE_HOSTS [RULES]]   VMs of 1 to 8 GiB, loads measured; node1 is drained. One JSON object.
  *   drain-tool NODES VMS balance         the same for a round of balancing, with half of the hosts short of something.
  */
 #include <stdio.h>
@@ -11,8 +11,10 @@
 #include "agent/core/migration/ha_host_load.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
+#include "tests/bench/many_rules.h"
 
 #define NODE_MIB 131072u
+#define NODE_VMS_MAX 34u /* that fit into it; fuller hosts get a multiple */
 #define ROUNDS 5
 
 static const HaLimits limits = {
@@ -63,7 +65,17 @@ static void add_vm(HaView *view, HaConfig *config, guint number, guint n_nodes)
         ha_load_put(view->load, name, view->now_ms - ago_s * 1000, number * 37 % 1500);
 }
 
-static HaView *build(guint n_nodes, guint n_vms, const char *spare)
+static guint home_of(guint vm, guint n_nodes)
+{
+    return 1 + vm % n_nodes;
+}
+
+static char *name_of(guint vm)
+{
+    return g_strdup_printf("vm%u", vm);
+}
+
+static HaView *build(guint n_nodes, guint n_vms, const char *spare, guint n_rules)
 {
     HaView *view = ha_view_new("node1", 1);
     HaConfig *config = ha_config_new();
@@ -73,8 +85,13 @@ static HaView *build(guint n_nodes, guint n_vms, const char *spare)
     ha_config_add_setting(config->properties, "hactl-spare-hosts", spare);
     for (guint i = 1; i <= n_nodes; i++)
         add_node(view, config, i, 64);
+    for (guint i = 0; n_vms / n_nodes > NODE_VMS_MAX && i < n_nodes; i++)
+        ((HaConfigNode *)config->nodes->pdata[i])->mem_mib *= n_vms / n_nodes / NODE_VMS_MAX + 2;
     for (guint i = 0; i < n_vms; i++)
         add_vm(view, config, i, n_nodes);
+    g_autoptr(GPtrArray) rules = many_rules(&(ManyRules){n_nodes, n_vms, home_of, name_of}, n_rules);
+    for (guint i = 0; i < rules->len; i++)
+        ha_config_add_setting(config->properties, ((HaChange *)rules->pdata[i])->name, ((HaChange *)rules->pdata[i])->value);
     ha_config_sort(config);
     ha_view_put_config(view, config);
     for (guint i = 0; i < n_nodes; i++) {
@@ -135,13 +152,13 @@ static void time_balance(HaView *view)
 
 int main(int argc, char **argv)
 {
-    if (argc < 3 || argc > 4) {
-        fprintf(stderr, "drain-tool: usage: drain-tool NODES VMS [SPARE_HOSTS|balance]\n");
+    if (argc < 3 || argc > 5) {
+        fprintf(stderr, "drain-tool: usage: drain-tool NODES VMS [SPARE_HOSTS [RULES]|balance]\n");
         return 1;
     }
     guint n_nodes = (guint)atoi(argv[1]), n_vms = (guint)atoi(argv[2]);
     gboolean balance = argc > 3 && g_str_equal(argv[3], "balance");
-    HaView *view = build(n_nodes, n_vms, argc > 3 && !balance ? argv[3] : "1");
+    HaView *view = build(n_nodes, n_vms, argc > 3 && !balance ? argv[3] : "1", argc > 4 ? (guint)atoi(argv[4]) : 0);
     if (balance) {
         time_balance(view);
         ha_view_free(view);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sched-tool - CIBs of large clusters, for tests/bench/scheduler. Not installed.
- *   ours NODES VMS         what hactl writes for VMs in groups, by the code that the leader writes with
+ *   ours NODES VMS [RULES] what hactl writes for VMs in groups, by the code that the leader writes with
  *   peer NODES VMS         the same VMs by ocf:heartbeat:VirtualDomain, placement-strategy=balanced, without any rule
  * Every VM runs, with the record of a probe of every VM on every other node.
  */
@@ -11,8 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/core/model/ha_colocations.h"
 #include "agent/io/cib/io_cib_change.h"
+#include "agent/io/cib/io_cib_decode.h"
 #include "agent/local/io_cib_xml.h"
+#include "tests/bench/many_rules.h"
 
 #define GROUP_VMS 25u
 #define NODE_MEM_MIB 524288u
@@ -189,15 +192,27 @@ static GPtrArray *ours_changes(guint n_nodes, guint n_vms)
     return changes;
 }
 
-static void ours(guint n_nodes, guint n_vms)
+static char *name_of(guint vm)
+{
+    return g_strdup_printf("vm%04u", vm);
+}
+
+static void ours(guint n_nodes, guint n_vms, guint n_rules)
 {
     g_autoptr(GError) error = NULL;
     xmlDoc *doc = ours_base(n_nodes);
     g_autoptr(GPtrArray) changes = ours_changes(n_nodes, n_vms);
+    g_ptr_array_extend_and_steal(changes, many_rules(&(ManyRules){n_nodes, n_vms, home_of, name_of}, n_rules));
     g_autoptr(IoCibWrite) write = io_cib_write_changes(xmlDocGetRootElement(doc), 1, changes, &error);
     if (!write)
         errx(1, "%s", error->message);
     io_cib_write_preview(write, doc);
+    g_autoptr(HaConfig) config = io_cib_decode(xmlDocGetRootElement(doc), NULL);
+    HaColocationsExcess excess = HA_COLOCATIONS_FINE;
+    if (config && config->placements)
+        g_array_unref(ha_colocations_new(config->placements, config->groups, &excess));
+    if (excess != HA_COLOCATIONS_FINE)
+        errx(1, "hactl would refuse these rules, which have too many %s", excess == HA_COLOCATIONS_PAIRS ? "pairs" : "chains");
     finish(doc, n_nodes, "hactl", "vm", TRUE);
 }
 
@@ -242,8 +257,8 @@ static void peer(guint n_nodes, guint n_vms)
 
 int main(int argc, char **argv)
 {
-    if (argc == 4 && strcmp(argv[1], "ours") == 0)
-        ours(count(argv[2]), count(argv[3]));
+    if ((argc == 4 || argc == 5) && strcmp(argv[1], "ours") == 0)
+        ours(count(argv[2]), count(argv[3]), argc == 5 && strcmp(argv[4], "0") != 0 ? count(argv[4]) : 0);
     else if (argc == 4 && strcmp(argv[1], "peer") == 0)
         peer(count(argv[2]), count(argv[3]));
     else

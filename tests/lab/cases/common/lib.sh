@@ -294,7 +294,10 @@ drop_pools() {
 }
 
 drop_groups() {
-    local vm group there
+    local vm group rule there
+    for rule in $(hactl rule list --json 2>/dev/null | jq -r '.rules[] | select(.of_group | not) | .name'); do # not in older releases
+        expect 0 hactl rule remove "$rule"
+    done
     mapfile -t there < <(hactl vm list --json | jq -r '.vms[] | select(.managed and .group != "default") | .name')
     for vm in "${there[@]}"; do expect 0 hactl group add default "$vm"; done
     # One that others wait for goes after them.
