@@ -82,8 +82,10 @@ add_test(NAME sim.search-life-pins COMMAND hactl-sim search --life --pacemaker-m
 add_test(NAME sim.search-rules COMMAND hactl-sim search --life --rules --seeds 120 --hosts 3 --uncounted)
 add_test(NAME sim.regressions-rules
     COMMAND hactl-sim search --life --rules --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions-rules.txt)
+add_test(NAME sim.regressions-rules-faults
+    COMMAND hactl-sim search --rules --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions-rules-faults.txt)
 add_test(NAME sim.plant-unruly COMMAND hactl-sim search --life --rules --hosts 3 --uncounted --seeds 300 --plant unruly)
-list(APPEND HA_SIM_TESTS sim.search-rules sim.regressions-rules sim.plant-unruly)
+list(APPEND HA_SIM_TESTS sim.search-rules sim.regressions-rules sim.regressions-rules-faults sim.plant-unruly)
 add_test(NAME sim.regressions-life
     COMMAND hactl-sim search --life --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions-life.txt)
 list(APPEND HA_SIM_TESTS sim.search-life sim.search-life-5 sim.search-life-utilization sim.search-life-pins

@@ -89,6 +89,23 @@ char *ha_violation_first(const HaConfig *config, const HaPlacement *rule, const 
     return text;
 }
 
+gboolean ha_violation_is_near(const HaConfig *config, const HaPlacement *rule)
+{
+    g_autoptr(GPtrArray) subjects = ha_violation_subjects(config, rule);
+
+    for (guint i = 0; i < subjects->len; i++) {
+        const HaConfigVm *vm = subjects->pdata[i];
+        for (guint j = 0; j < vm->places->len; j++) {
+            const HaConfigPlace *place = vm->places->pdata[j];
+            if (place->active && !ha_placement_accepts(rule, place->node, ha_site_of(config, place->node)))
+                return TRUE;
+        }
+        if (ha_config_vm_acts(vm))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 const char *ha_violation_origin(const HaConfig *config, const GArray *members)
 {
     for (guint i = 0; i < members->len; i++) {

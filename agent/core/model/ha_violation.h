@@ -31,6 +31,10 @@ char *ha_violation_first(const HaConfig *config, const HaPlacement *rule, const 
 /** ha_violation - ha_violation_first of ha_violation_members. */
 char *ha_violation(const HaView *view, const HaPlacement *rule);
 
+/** ha_violation_is_near - does Pacemaker have one of the VMs of a rule about hosts active on a host that it excludes,
+ * or is it acting on one? The hosts' reports may not show that yet, and a ban would stop the VM. */
+gboolean ha_violation_is_near(const HaConfig *config, const HaPlacement *rule);
+
 /** ha_violation_origin - the home host of one of @members whose drain or evacuation overrides the rules
  * (ha_override.h). Returns: borrowed, nullable. */
 const char *ha_violation_origin(const HaConfig *config, const GArray *members);

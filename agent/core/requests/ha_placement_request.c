@@ -100,7 +100,8 @@ static void set(HaCore *core, const HaRequest *request, gboolean is_new, GPtrArr
     }
     if (!ha_spare_check_permits(core, request, suppose, NULL, effects))
         return;
-    rule->pending = moves->len && !ha_placement_relates(rule);
+    rule->pending =
+        rule->enabled && ha_placement_bans(rule) && (moves->len || ha_violation_is_near(then->config, rule));
     g_autofree char *text = ha_placement_text(rule);
     g_autofree char *what = g_strdup_printf("%s (%s)", is_new ? "added" : "changed", text);
     write_rule(core, request, rule, what, g_strdup_printf("rule %s %s%s", rule->name, what, moves->str), effects);

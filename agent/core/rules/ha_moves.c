@@ -492,7 +492,7 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
     gboolean off = vm->pin_mode == HA_MOVE_RESTART && ha_view_where(core->view, vm->name).state == HA_VM_ABSENT;
     gboolean fences = vm->pin_reason == HA_REASON_STORAGE; /* its stop may have failed: the start waits for fencing */
     g_autofree char *refused = off ? NULL : ha_move_idle_refusal(vm);
-    gint64 patience_ms = (off || refused) && !fences ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
+    gint64 patience_ms = refused || (off && !fences) ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
     if (!mark->idle_pin_since_ms)
         mark->idle_pin_since_ms = core->view->now_ms;
     if (core->view->now_ms - mark->idle_pin_since_ms < patience_ms)

@@ -121,13 +121,14 @@ HaPlan *ha_repair_plan(const HaCore *core, const HaPlacement *rule)
 
 static gboolean is_due_for_ban(const HaView *view, const HaPlacement *rule)
 {
-    if (!rule->pending || !are_settled(view, ha_violation_subjects(view->config, rule)))
+    if (!rule->pending || ha_violation_is_near(view->config, rule) ||
+        !are_settled(view, ha_violation_subjects(view->config, rule)))
         return FALSE;
     g_autoptr(GPtrArray) subjects = ha_violation_subjects(view->config, rule);
     for (guint i = 0; i < subjects->len; i++) {
         const HaConfigVm *vm = subjects->pdata[i];
         const char *node = ha_promises_expected_on(view, vm, ha_view_where(view, vm->name));
-        if (ha_config_vm_acts(vm) || (node && !ha_placement_accepts(rule, node, ha_site_of(view->config, node))))
+        if (node && !ha_placement_accepts(rule, node, ha_site_of(view->config, node)))
             return FALSE;
     }
     return TRUE;
