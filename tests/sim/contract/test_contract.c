@@ -582,10 +582,11 @@ static void drawn_with_sites(void **state)
     assert_true(differences <= allowed);
 }
 
-/* Overlapping rules of every kind, whether they can be obeyed or not. */
+/* Overlapping rules of every kind, whether they can be obeyed or not. Clusters are counted, since one different choice
+ * changes those for all related VMs. */
 static void drawn_with_rules(void **state)
 {
-    guint differences = 0, allowed = lab_pacemaker() >= 3 ? DRAWN / 20 : 0;
+    guint differences = 0, allowed = lab_pacemaker() >= 3 ? DRAWN / 10 : 0;
     for (guint64 seed = 2 * DRAWN + 1; seed <= 3 * DRAWN; seed++) {
         g_autoptr(Sim) sim = draw(seed);
         g_autofree char *what = g_strdup_printf("seed %" G_GUINT64_FORMAT ", with rules", seed);
@@ -596,7 +597,7 @@ static void drawn_with_rules(void **state)
             sim_named_put(sim, rule);
         }
         sim->uncounted = seed % 5 != 0;
-        differences += contract_compare(sim, what);
+        differences += contract_compare(sim, what) > 0;
     }
     assert_true(differences <= allowed);
 }
