@@ -151,6 +151,9 @@ static void take_others_back(HaCore *core, GPtrArray *effects, GPtrArray *change
             !has_not_begun(core->view, vm))
             continue;
         const char *source = ha_move_source(core->view, vm);
+        const HaConfigNode *from = source ? ha_config_find_node(core->view->config, source) : NULL;
+        if (from && from->standby)
+            continue; /* Pacemaker migrates it in any case, and may have begun before the CIB shows that */
         if (source)
             ha_uncancel(core, effects, vm->name, source);
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));

@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/rules/ha_move_interrupted.h"
+#include "agent/core/rules/ha_stray.h"
 #include "agent/core/util/ha_block_words.h"
 #include "agent/core/util/ha_vm_name.h"
 
@@ -68,6 +69,8 @@ static HaKeptStep retry_hold_step(const HaCore *core, const HaConfigVm *vm, cons
     gboolean unused = view->now_ms >= ha_memory_due_ms(core->memory, vm->name) + RETRY_HOLD_GRACE_S * (gint64)1000 &&
                       ABS(view->now_s - vm->pin_since_s) >= RETRY_HOLD_GRACE_S;
 
+    if (ha_stray_missing(view, vm)) /* the pin may have drawn it back, and be needed until migrate_from has run */
+        return HA_KEPT_WAIT;
     return unused || !has_to_leave(view, vm, at) ? HA_KEPT_RELEASE : HA_KEPT_WAIT;
 }
 
