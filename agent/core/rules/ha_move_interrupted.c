@@ -49,7 +49,8 @@ static HaInterruption judge_on_target(const HaView *view, const HaConfigVm *vm, 
 }
 
 /* The resource agent kills an outdated copy, but no migration makes a guest shut down. */
-static HaInterruption judge_on_source(const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how)
+static HaInterruption judge_on_source(
+    const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how, gboolean noticed)
 {
     HaWhere where = ha_view_where(view, vm->name);
     HaMarkPhase phase = ha_mover_phase(view, vm, NULL);
@@ -61,15 +62,16 @@ static HaInterruption judge_on_source(const HaView *view, const HaConfigVm *vm, 
     if (where.report && !g_str_equal(where.node, node) && phase != HA_MARK_FAILED)
         return HA_INTERRUPTION_COPY;
     gboolean had_it = place && (place->active || place->pending == HA_OP_MIGRATE_TO || place->failed_migrate_to);
-    return had_it ? HA_INTERRUPTION_GUEST : HA_INTERRUPTION_COPY;
+    return had_it || noticed ? HA_INTERRUPTION_GUEST : HA_INTERRUPTION_COPY;
 }
 
-HaInterruption ha_move_interrupted_judge(const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how)
+HaInterruption ha_move_interrupted_judge(
+    const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how, gboolean noticed)
 {
     if (ha_move_state(view, vm) == HA_MOVE_NONE || (vm->pin && vm->pin_mode != HA_MOVE_LIVE))
         return HA_INTERRUPTION_NO_MOVE;
     const char *target = vm->pin ? vm->pin : ha_move_target(view, vm);
-    return g_strcmp0(node, target) == 0 ? judge_on_target(view, vm, node, how) : judge_on_source(view, vm, node, how);
+    return g_strcmp0(node, target) == 0 ? judge_on_target(view, vm, node, how) : judge_on_source(view, vm, node, how, noticed);
 }
 
 /* ---- what has happened during a move ---- */

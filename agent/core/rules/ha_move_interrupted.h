@@ -18,8 +18,10 @@ typedef enum {
     HA_INTERRUPTION_GUEST,     /* the guest itself has ended */
 } HaInterruption;
 
-/** ha_move_interrupted_judge - what has ended, if @node reports that the QEMU process of @vm has ended by @how? */
-HaInterruption ha_move_interrupted_judge(const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how);
+/** ha_move_interrupted_judge - what has ended, if @node reports that the QEMU process of @vm has ended by @how?
+ * @noticed: Pacemaker's monitor has found the VM gone there, so its recovery may already be past the stop. */
+HaInterruption ha_move_interrupted_judge(
+    const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how, gboolean noticed);
 
 /** ha_move_interrupted_watch - follow the move of @vm. Every core calls it in every step. */
 void ha_move_interrupted_watch(HaCore *core, const HaConfigVm *vm);

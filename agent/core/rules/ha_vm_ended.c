@@ -270,14 +270,14 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
         return;
     if (is_watched_panic(core->view, vm, end, HA_VM_RUNNING)) /* the VM's new state follows in a later report */
         return;
-    HaInterruption interruption = ha_move_interrupted_judge(core->view, vm, node, end->how);
+    gboolean noticed = monitor_was_first(mark, vm, node);
+    HaInterruption interruption = ha_move_interrupted_judge(core->view, vm, node, end->how, noticed);
     if (interruption == HA_INTERRUPTION_UNDECIDED)
         return;
     mark->ended_s = end->time_s;
     set_seen(mark, node, end);
     if (interruption == HA_INTERRUPTION_COPY || is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
-    gboolean noticed = monitor_was_first(mark, vm, node);
     if (!noticed && !by_itself(vm, node, interruption == HA_INTERRUPTION_GUEST)) {
         const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;
         if (stopped)

@@ -295,6 +295,21 @@ static void a_crash_is_reported_whoever_notices_it_first(void **state)
     }
 }
 
+static void a_crash_of_a_queued_vm_is_reported_after_pacemakers_stop(void **state)
+{
+    for (guint starting = 0; starting < 2; starting++) {
+        Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+        HaConfigVm *vm = fixture_vm(bench.world, "vm1");
+        vm->pin = g_strdup("node2");
+        vm->pin_mode = HA_MOVE_LIVE;
+        give_config(&bench);
+        give_noticed(&bench, &(Noticed){TRUE, FALSE, 1, starting ? HA_OP_START : HA_OP_NONE});
+        give_end(&bench, HA_END_CRASHED, 1000);
+        assert_string_equal(said(&bench), "the VM crashed, and will be restarted");
+        bench_free(&bench);
+    }
+}
+
 /* libvirt reports a QEMU process that was killed as crashed. */
 static void the_agents_kill_is_no_crash(void **state)
 {
@@ -341,6 +356,7 @@ int main(void)
         cmocka_unit_test(what_hactl_asked_for_is_no_news),
         cmocka_unit_test(every_other_end_is_told_by_what_it_was),
         cmocka_unit_test(a_crash_is_reported_whoever_notices_it_first),
+        cmocka_unit_test(a_crash_of_a_queued_vm_is_reported_after_pacemakers_stop),
         cmocka_unit_test(the_agents_kill_is_no_crash),
         cmocka_unit_test(a_guest_stays_off_unless_its_start_has_begun),
     };
