@@ -54,8 +54,9 @@ static void check_kin(Sim *sim, const SimVm *vm, const SimVm *other, guint to)
         return;
     if (vm->overrides || (other->overrides && other->pin != SIM_NOBODY && other->pin_decided_ms >= vm->pin_decided_ms))
         return; /* the second: it is the other one, in the same write, that violates the rule */
-    if (other->pin == SIM_NOBODY && other->migration_ms > vm->pin_decided_ms)
-        return; /* Pacemaker moved it by itself while the write was on its way */
+    gint64 placed_ms = other->places[at].started ? MAX(other->act_since_ms, other->migration_ms) : other->migration_ms;
+    if (other->pin == SIM_NOBODY && placed_ms > vm->pin_decided_ms)
+        return; /* Pacemaker moved or recovered it while the write was on its way */
     if (apart && at == to)
         sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, where %s is, which is hard apart", vm->name,
             sim_node_name(sim, to), other->name);

@@ -168,17 +168,27 @@ gboolean sim_named_bound(const SimVm *a, const SimVm *b)
     return a->bond && a->bond == b->bond;
 }
 
-gboolean sim_named_allows(const Sim *sim, const SimVm *vm, guint node)
+static gboolean is_left_by(const Sim *sim, const SimVm *vm, guint node, gboolean soft_too)
 {
     const HaGroup *policy = vm->group->policy;
 
     EACH_RULE (rule, sim)
         if ((rule->kind == HA_PLACEMENT_ONLY_ON || rule->kind == HA_PLACEMENT_NOT_ON) &&
-            rule->strength == HA_RULE_HARD && sim_named_applies(rule, vm) &&
+            (soft_too || rule->strength == HA_RULE_HARD) && sim_named_applies(rule, vm) &&
             names_host(sim, rule, node) == (rule->kind == HA_PLACEMENT_NOT_ON))
             return FALSE;
-    return !policy->only_on->len || policy->only_on_strength != HA_RULE_HARD ||
+    return !policy->only_on->len || (!soft_too && policy->only_on_strength != HA_RULE_HARD) ||
            ha_strings_find(policy->only_on, sim_node_name(sim, node));
+}
+
+gboolean sim_named_allows(const Sim *sim, const SimVm *vm, guint node)
+{
+    return is_left_by(sim, vm, node, FALSE);
+}
+
+gboolean sim_named_wants(const Sim *sim, const SimVm *vm, guint node)
+{
+    return is_left_by(sim, vm, node, TRUE);
 }
 
 gboolean sim_named_prefers(const Sim *sim, const SimVm *vm, guint node)

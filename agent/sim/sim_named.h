@@ -32,6 +32,8 @@ SimApart sim_named_apart(const Sim *sim, const SimVm *a, const SimVm *b);
 gboolean sim_named_bound(const SimVm *a, const SimVm *b);
 /** sim_named_allows - do the hard only-on and not-on rules leave @node to @vm? Pending ones count. */
 gboolean sim_named_allows(const Sim *sim, const SimVm *vm, guint node);
+/** sim_named_wants - and the soft ones too? */
+gboolean sim_named_wants(const Sim *sim, const SimVm *vm, guint node);
 
 /* ---- any named rule ---- */
 

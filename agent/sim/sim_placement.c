@@ -167,6 +167,7 @@ static gboolean may_make_room(const Layout *layout, guint index)
            !vm->bond && at == sim_host_where(layout->sim, index);
 }
 
+/* No VM leaves the hosts of a soft rule to make room for another. */
 static gboolean empties(const Layout *layout, guint node, guint despite, guint moves) /* NOLINT(misc-no-recursion) */
 {
     const Sim *sim = layout->sim;
@@ -174,7 +175,7 @@ static gboolean empties(const Layout *layout, guint node, guint despite, guint m
         return TRUE;
     for (guint i = 0; moves && i < sim->n_vms; i++) {
         for (guint to = 0; may_make_room(layout, i) && to < sim->n_nodes; to++) {
-            if (!can_move(layout, i, to, SIM_DESPITE_NOTHING))
+            if (!can_move(layout, i, to, SIM_DESPITE_NOTHING) || !sim_named_wants(sim, &sim->vms[i], to))
                 continue;
             Layout next = *layout;
             suppose(&next, i, to);

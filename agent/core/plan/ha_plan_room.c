@@ -37,14 +37,16 @@ static HaSolution *solve(HaCluster *cluster)
     return ha_solve_level(cluster->problem, 0, EFFORT);
 }
 
-static guint32 allowed_hosts(HaCluster *cluster, guint32 vm)
+/* @wanted: only those that its soft rules about hosts allow too. */
+static guint32 allowed_hosts(HaCluster *cluster, guint32 vm, gboolean wanted)
 {
     const HaConfigVm *known = cluster->vms->pdata[vm];
     g_autoptr(HaRules) rules = ha_rules_of(cluster->view->config);
     guint32 set = ha_problem_add_set(cluster->problem);
     for (guint32 node = 0; node < cluster->problem->n_nodes; node++) {
         const char *name = ha_cluster_node(cluster, node);
-        if (ha_place_allows(cluster->view, known->name, name) &&
+        if ((!wanted || ha_rules_wants(cluster->view->config, known, name)) &&
+            ha_place_allows(cluster->view, known->name, name) &&
             !ha_rules_exclude(rules, known->name, known->group, name, NULL))
             ha_problem_allow(cluster->problem, set, node);
     }
@@ -73,8 +75,8 @@ static gboolean drop_soft_rules(HaCluster *cluster, guint32 node)
         gboolean only_on = has_soft_hosts(cluster->view->config, cluster->vms->pdata[i]);
         if (apart)
             vm->apart = HA_SOLVE_NONE;
-        if (only_on)
-            vm->nodes = allowed_hosts(cluster, i);
+        if (only_on && !ha_rules_has(cluster->view->config, cluster->vms->pdata[i], HA_PLACEMENT_TOGETHER))
+            vm->nodes = allowed_hosts(cluster, i, FALSE);
         apart |= ha_apart_fill(cluster->problem, cluster->view->config, cluster->vms->pdata[i], HA_RULE_HARD, vm);
         any |= !vm->fixed && (apart || only_on);
     }
@@ -172,6 +174,138 @@ static HaCluster *cluster_leaving(const HaView *view, const HaLimits *limits, co
     return g_steal_pointer(&cluster);
 }
 
+/* The solver took the evicted VMs' places for free from the start. */
+static gboolean is_in_order(const HaView *view, const GPtrArray *room)
+{
+    g_autoptr(HaPromises) promises = ha_promises_new();
+    ha_promises_obey(promises, view);
+    for (guint i = 0; i < room->len; i++) {
+        const HaPlanMove *move = room->pdata[i];
+        if (ha_place_check(view, move->vm, move->to, promises, NULL, NULL) != HA_BLOCK_NONE)
+            return FALSE;
+        ha_promises_add(promises, move->to, move->mem_mib);
+        ha_promises_take(promises, move->from, move->mem_mib);
+        ha_promises_move(promises, move->vm, move->to);
+    }
+    return TRUE;
+}
+
+/* ---- VMs that the solver would leave where they are, for an affinity or a soft rule ---- */
+
+static void confine_to(HaCluster *cluster, guint32 vm, guint32 set)
+{
+    cluster->problem->vms[vm].nodes = set;
+    if (cluster->sets)
+        cluster->sets[2 * (gsize)vm] = cluster->sets[2 * (gsize)vm + 1] = set;
+}
+
+static gboolean is_held_by_affinity(const HaCluster *cluster, guint32 vm)
+{
+    const HaConfig *config = cluster->view->config;
+    const HaConfigVm *known = cluster->vms->pdata[vm];
+    const HaGroup *group = ha_config_group_of(config, known);
+    return cluster->problem->vms[vm].fixed && ha_rules_has(config, known, HA_PLACEMENT_TOGETHER) && !known->pin &&
+           !(group && group->evacuation == HA_EVACUATE_NEVER) &&
+           ha_plan_movable(cluster->view, known->name, NULL) == HA_BLOCK_NONE;
+}
+
+/* Is @other one of the VMs that have to end up on one host with @vm, itself included? */
+static gboolean is_in_unit(const HaCluster *cluster, guint32 vm, guint32 other)
+{
+    const char *bond = ha_rules_bond(cluster->view->config, cluster->vms->pdata[vm]);
+    return other == vm || (bond && ha_rules_bond(cluster->view->config, cluster->vms->pdata[other]) == bond);
+}
+
+/* A member that runs on a host in service stays there, and the others have to join it. */
+static gboolean suits_unit(HaCluster *cluster, guint32 vm, guint32 node)
+{
+    const HaProblem *problem = cluster->problem;
+    for (guint32 one = 0; one < problem->n_vms; one++) {
+        if (!is_in_unit(cluster, vm, one) || problem->vms[one].node == node)
+            continue;
+        if (problem->nodes[problem->vms[one].node].takes ||
+            !ha_place_allows(cluster->view, ha_cluster_vm(cluster, one), ha_cluster_node(cluster, node)) ||
+            ha_rules_ban(cluster->view->config, cluster->vms->pdata[one], ha_cluster_node(cluster, node)))
+            return FALSE;
+    }
+    return TRUE;
+}
+
+/* The first VM of each unit on @leaving stands for all of it. Returns: FALSE if there is none. */
+static gboolean release_units(HaCluster *cluster, guint32 leaving)
+{
+    HaProblem *problem = cluster->problem;
+    g_autofree gboolean *merged = g_new0(gboolean, problem->n_vms + 1);
+    gboolean any = FALSE;
+    for (guint32 vm = 0; vm < problem->n_vms; vm++) {
+        HaSolveVm *first = &problem->vms[vm];
+        if (first->node != leaving || merged[vm] || !is_held_by_affinity(cluster, vm))
+            continue;
+        confine_to(cluster, vm, ha_problem_add_set(problem));
+        for (guint32 node = 0; node < problem->n_nodes; node++)
+            if (suits_unit(cluster, vm, node))
+                ha_problem_allow(problem, first->nodes, node);
+        for (guint32 other = vm + 1; other < problem->n_vms; other++) {
+            if (problem->vms[other].node != leaving || !is_in_unit(cluster, vm, other))
+                continue;
+            first->mem_mib += problem->vms[other].mem_mib;
+            problem->vms[other].mem_mib = 0;
+            merged[other] = TRUE;
+        }
+        first->fixed = FALSE;
+        any = TRUE;
+    }
+    return any;
+}
+
+/* A drain counts more than the soft affinities of the VMs that make room for it. They keep to their hosts, since nothing
+ * would move them back. Returns: FALSE if none has such an affinity. */
+static gboolean release_helpers(HaCluster *cluster, guint32 leaving)
+{
+    const HaConfig *config = cluster->view->config;
+    gboolean any = FALSE;
+    for (guint32 i = 0; i < cluster->vms->len; i++) {
+        const HaConfigVm *known = cluster->vms->pdata[i];
+        const HaGroup *group = ha_config_group_of(config, known);
+        HaSolveVm *vm = &cluster->problem->vms[i];
+        gboolean together = !ha_rules_bond(config, known) && is_held_by_affinity(cluster, i);
+        if (vm->node == leaving || (vm->fixed && !together))
+            continue;
+        gboolean apart = vm->apart != HA_SOLVE_NONE && group->affinity_strength != HA_RULE_HARD;
+        vm->apart = apart ? HA_SOLVE_NONE : vm->apart;
+        apart |= ha_apart_fill(cluster->problem, config, known, HA_RULE_HARD, vm);
+        any |= apart || together;
+        vm->fixed = FALSE;
+        confine_to(cluster, i, allowed_hosts(cluster, i, TRUE));
+    }
+    prepare(cluster, leaving);
+    return any;
+}
+
+static gboolean has_affinities(const HaConfig *config)
+{
+    HaPlacementIter iter = ha_placements_all(config->placements, config->groups);
+    HA_EACH_PLACEMENT (rule, iter)
+        if (ha_placement_relates(rule))
+            return TRUE;
+    return FALSE;
+}
+
+/* @helpers: release_helpers too. */
+static GPtrArray *try_released(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, gboolean helpers)
+{
+    guint32 leaving = 0;
+    g_autoptr(HaCluster) cluster = has_affinities(view->config) ? cluster_leaving(view, limits, sought->node, &leaving) : NULL;
+    gboolean released = cluster && release_units(cluster, leaving);
+    if (helpers)
+        released = cluster && release_helpers(cluster, leaving);
+    g_autoptr(GArray) none = g_array_new(FALSE, FALSE, sizeof(HaSolveMove));
+    g_autoptr(GHashTable) aims = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autoptr(GPtrArray) room = released ? make_room(cluster, limits, leaving, none, aims) : NULL;
+    return room && is_in_order(view, room) && sought->helps(room, aims, helpers, sought->data) ? g_steal_pointer(&room)
+                                                                                               : NULL;
+}
+
 /* ---- hosts that anti-affinity closes ---- */
 
 /* Adds the VMs on @node that @vm is apart from. Returns: FALSE if one of them cannot be moved. */
@@ -251,22 +385,6 @@ static GPtrArray *clearings(const HaView *view, const HaLimits *limits, const ch
     return all;
 }
 
-/* The solver took the evicted VMs' places for free from the start. */
-static gboolean is_in_order(const HaView *view, const GPtrArray *room)
-{
-    g_autoptr(HaPromises) promises = ha_promises_new();
-    ha_promises_obey(promises, view);
-    for (guint i = 0; i < room->len; i++) {
-        const HaPlanMove *move = room->pdata[i];
-        if (ha_place_check(view, move->vm, move->to, promises, NULL, NULL) != HA_BLOCK_NONE)
-            return FALSE;
-        ha_promises_add(promises, move->to, move->mem_mib);
-        ha_promises_take(promises, move->from, move->mem_mib);
-        ha_promises_move(promises, move->vm, move->to);
-    }
-    return TRUE;
-}
-
 static GPtrArray *try_clearing(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, const GArray *evicted)
 {
     guint32 leaving = 0;
@@ -282,8 +400,9 @@ GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const HaRoom
 {
     g_autoptr(GArray) none = g_array_new(FALSE, FALSE, sizeof(HaSolveMove));
     GPtrArray *room = try_clearing(view, limits, sought, none);
+    room = room ? room : try_released(view, limits, sought, FALSE);
     g_autoptr(GPtrArray) all = room ? NULL : clearings(view, limits, sought->node, sought->stuck);
     for (guint i = 0; !room && i < all->len; i++)
         room = try_clearing(view, limits, sought, all->pdata[i]);
-    return room;
+    return room ? room : try_released(view, limits, sought, TRUE);
 }

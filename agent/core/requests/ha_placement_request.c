@@ -67,6 +67,7 @@ static char *plan_moves(
         return g_strdup_printf("%s; add --migrate to have the VMs migrated, or make the rule soft", violation);
     if (!request->migrates || rule->strength != HA_RULE_HARD || rule->kind == HA_PLACEMENT_PREFER)
         return NULL;
+    limits.setback = NULL; /* the repair waits for a VM's next attempt by itself */
     g_autoptr(HaPlan) plan = ha_plan_repair_all(then, &limits, rule, &left);
     if (left)
         return g_strdup_printf("%s, and no live migration can change that now; run 'hactl migrate VM --dry-run' to see "

@@ -274,6 +274,17 @@ static gboolean may_return_later(const HaPlan *plan)
     return FALSE;
 }
 
+/* It is being restarted, so it is in no plan. */
+static gboolean has_vm_down(const HaView *view, const char *node)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (g_strcmp0(vm->home, node) == 0 && vm->wanted_running && !ha_view_where(view, vm->name).node)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* Is a VM of @node running elsewhere, or on its way? */
 static gboolean has_vm_away(const HaView *view, const char *node)
 {
@@ -344,7 +355,7 @@ static void end_return(HaCore *core, const HaConfigNode *node, const HaDrainWork
         return;
     mark->partial_since_ms = 0;
     GPtrArray *changes = ha_change_list_new();
-    g_autofree char *rest = may_return_later(wish->plan)
+    g_autofree char *rest = may_return_later(wish->plan) || has_vm_down(core->view, node->node)
                                 ? ha_wish_resume(core->view->now_s, node->wish.by ? node->wish.by : "admin")
                                 : NULL;
     g_ptr_array_add(changes, ha_change_new(rest ? HA_CHANGE_WISH_SET : HA_CHANGE_WISH_CLEAR, NULL, node->node, rest));
