@@ -66,8 +66,9 @@ static gboolean take_interface(GHashTable *files, const char *name, GPtrArray *r
     if (carrier && *carrier == '0')
         ha_health_add(readings, HA_HEALTH_LINK_DOWN, 1, name, g_strdup("carrier 0"));
     const char *isolated = g_hash_table_lookup(files, "isolates"); /* hactld's own line: sn_isolated.h */
-    if (isolated)
-        ha_health_add(readings, HA_HEALTH_NETWORK, 1, isolated, g_strdup_printf("uplink %s is down", name));
+    g_auto(GStrv) networks = g_strsplit(isolated ? isolated : "", " ", -1);
+    for (char **network = networks; *network; network++)
+        ha_health_add(readings, HA_HEALTH_NETWORK, 1, *network, g_strdup_printf("uplink %s is down", name));
     if (flaps >= 5)
         ha_health_add(
             readings, HA_HEALTH_LINK_FLAP, 1, name, g_strdup_printf("carrier_down_count %" G_GUINT64_FORMAT, flaps));

@@ -34,34 +34,42 @@ static gboolean is_isolated_bridge(const char *net, const char *bridge)
     return has_vms;
 }
 
-/* Adds the interfaces on top of @interface that have lost their carrier with it to @next.
- * Returns: (transfer full) the interface whose VMs are cut off; NULL: none at this level. */
-static char *look_above(const char *net, const char *interface, GPtrArray *next)
+static void add_name(GString *isolated, const char *name)
+{
+    g_string_append_printf(isolated, "%s%s", isolated->len ? " " : "", name);
+}
+
+/* Adds the interfaces on top of @interface that have lost their carrier with it to @next, and those whose VMs are cut
+ * off to @isolated. */
+static void look_above(const char *net, const char *interface, GPtrArray *next, GString *isolated)
 {
     g_autofree char *path = g_build_filename(net, interface, NULL);
     g_autoptr(GDir) entries = g_dir_open(path, 0, NULL);
+    gboolean has_macvtap = FALSE;
     for (const char *entry; entries && (entry = g_dir_read_name(entries));) {
         if (!g_str_has_prefix(entry, UPPER))
             continue;
         const char *upper = entry + strlen(UPPER);
         if (has(net, upper, "macvtap"))
-            return g_strdup(interface);
-        if (is_isolated_bridge(net, upper))
-            return g_strdup(upper);
-        if (!has_carrier(net, upper))
+            has_macvtap = TRUE;
+        else if (is_isolated_bridge(net, upper))
+            add_name(isolated, upper);
+        else if (!has_carrier(net, upper))
             g_ptr_array_add(next, g_strdup(upper));
     }
-    return NULL;
+    if (has_macvtap)
+        add_name(isolated, interface);
 }
 
+/* Returns: (transfer full) NULL if no VM is cut off. */
 static char *isolated_by(const char *net, const char *card)
 {
     g_autoptr(GPtrArray) down = g_ptr_array_new_with_free_func(g_free);
-    char *isolated = NULL;
+    g_autoptr(GString) isolated = g_string_new(NULL);
     g_ptr_array_add(down, g_strdup(card));
-    for (guint i = 0; !isolated && i < down->len; i++) /* the kernel permits no cycles */
-        isolated = look_above(net, down->pdata[i], down);
-    return isolated;
+    for (guint i = 0; i < down->len; i++) /* the kernel permits no cycles */
+        look_above(net, down->pdata[i], down, isolated);
+    return isolated->len ? g_strdup(isolated->str) : NULL;
 }
 
 void sn_isolated_read(const char *net, GString *out)

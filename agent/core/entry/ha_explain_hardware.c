@@ -2,6 +2,7 @@
 #include "agent/core/entry/ha_explain_hardware.h"
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/plan/ha_uplink_loss.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/util/ha_vm_name.h"
 
@@ -12,6 +13,8 @@ static char *failing_host_text(const HaCore *core, const HaConfigVm *vm, const H
     const HaWish *wish = ha_node_wish(node);
     g_autofree char *cause = ha_hardware_cause(core->view, node->node);
     g_autofree char *fact = g_strdup_printf("the hardware of %s is failing (%s)", node->node, cause);
+    if (ha_uplink_loss_spares(core->view, vm, node))
+        return g_strdup_printf("%s, but the VM does not use that network, so it stays", fact);
     if (!ha_plan_leaves(core->view, vm, node)) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         return g_strdup_printf("%s, but the settings alert and evacuation of the VM's group keep it there; to migrate "

@@ -53,6 +53,9 @@
 /* Subject: a DLM lockspace of the host; "": the host has looked for them. Older versions do not report it. */
 #define HA_DLM "dlm"
 
+/* Subject: a bond; text: the VLANs and bridges on top of it, separated by blanks. Older versions do not report it. */
+#define HA_BOND_CARRIES "bond-carries"
+
 /* Subject: a VM that runs on the host. ha_lineage_refusal is against a start from the images that it uses now. */
 #define HA_GROUND_OVERLAY "overlay-unknown"
 

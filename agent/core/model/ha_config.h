@@ -55,6 +55,7 @@ typedef struct {
     gboolean leaving;  /* no admin's: the host is being shut down (ha_host_leaves.h). It is never written to the CIB */
     gboolean hardware; /* nor this one: the host's hardware is failing (ha_evacuate.h) */
     gboolean site;     /* of hardware: its whole site is being left (ha_site_leave.h) */
+    gboolean uplinks;  /* of hardware: only some of the VMs' networks are lost (ha_uplink_loss.h) */
     gboolean stays;    /* HA_WISH_NONE: its last drain was ended without a return: who left it is at home where it is, until
                           an admin asks for the return after all */
     gboolean resumes;  /* HA_WISH_NONE: its last return left VMs away, which come home as soon as they can */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_plan.h"
 
+#include "agent/core/plan/ha_uplink_loss.h"
+
 HaPlanMove *ha_plan_move_new(const char *vm, const char *from)
 {
     HaPlanMove *move = g_new0(HaPlanMove, 1);
@@ -59,6 +61,8 @@ gboolean ha_plan_may_restart(const HaView *view, const char *vm, const HaPermit 
 gboolean ha_plan_leaves(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
+    if (node && ha_uplink_loss_spares(view, vm, node))
+        return FALSE;
     return !node || !ha_node_wish(node)->hardware || !group ||
            (group->alert == HA_ALERT_EVACUATE && group->evacuation != HA_EVACUATE_STOP &&
                group->evacuation != HA_EVACUATE_NEVER);

@@ -10,6 +10,7 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/plan/ha_uplink_loss.h"
 #include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_site_leave.h"
@@ -54,6 +55,7 @@ typedef struct {
     gint64 warned_ms;  /* the same on the view's clock */
     gint64 failing_s;  /* since when that makes it failing; to come: only if it stays */
     gboolean acked;    /* an admin knows of it: it is no sign of a common cause any more */
+    gboolean uplinks;  /* as in HaWish */
     gboolean is_now;   /* it is failing by now */
 } Failing;
 
@@ -61,7 +63,7 @@ typedef struct {
 static gboolean failing_of(const HaView *view, HaConfigNode *node, const GPtrArray *alerts, const GPtrArray *gradings,
     gint64 decay_s, Failing *ret_failing)
 {
-    Failing failing = {.node = node, .since_s = G_MAXINT64, .failing_s = G_MAXINT64, .acked = TRUE};
+    Failing failing = {.node = node, .since_s = G_MAXINT64, .failing_s = G_MAXINT64, .acked = TRUE, .uplinks = TRUE};
     for (guint i = 0; i < alerts->len; i++) {
         const HaAlert *alert = alerts->pdata[i];
         gint64 failing_s = ha_grading_failing_s(gradings, alert);
@@ -72,6 +74,7 @@ static gboolean failing_of(const HaView *view, HaConfigNode *node, const GPtrArr
         failing.since_s = MIN(failing.since_s, since_s);
         failing.failing_s = MIN(failing.failing_s, failing_s);
         failing.acked &= alert->acked;
+        failing.uplinks &= failing_s > view->now_s || ha_uplink_loss_is(view, node, alert);
     }
     *ret_failing = failing;
     return failing.failing_s != G_MAXINT64;
@@ -108,8 +111,11 @@ static void impose(const Failing *failing)
 {
     HaConfigNode *node = failing->node;
     if (ha_node_wish(node)->kind != HA_WISH_DRAIN) /* an admin's, or a shutdown's: it asks for more */
-        node->imposed = (HaWish){
-            .kind = HA_WISH_DRAIN, .since_s = failing->since_s, .by = (char *)HA_EVACUATE_BY, .hardware = TRUE};
+        node->imposed = (HaWish){.kind = HA_WISH_DRAIN,
+            .since_s = failing->since_s,
+            .by = (char *)HA_EVACUATE_BY,
+            .hardware = TRUE,
+            .uplinks = failing->uplinks};
 }
 
 /* @retries: a VM whose quick attempts have failed counts too, if its next retry is due. */
@@ -323,7 +329,10 @@ static char *exempt_text(const HaView *view, const char *node)
             g_ptr_array_add(names, vm->name);
     }
     g_autofree char *list = ha_note_join(names);
-    return names->len ? g_strdup_printf("%s (kept by group settings, or not managed)", list) : NULL;
+    gboolean uplinks = ha_node_wish(ha_config_find_node(view->config, node))->uplinks;
+    return names->len ? g_strdup_printf(
+                            "%s (%skept by group settings, or not managed)", list, uplinks ? "on other networks, " : "")
+                      : NULL;
 }
 
 void ha_evacuate_end(HaCore *core, const char *node, const char *stays, GPtrArray *effects)

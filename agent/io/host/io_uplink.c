@@ -4,11 +4,14 @@
 #include <net/if.h>
 #include <string.h>
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 
 /* The kernel's BR_STATE_*: what passes no frame. Listening and learning are on their way to forwarding. */
 #define PORT_DISABLED 0
 #define PORT_BLOCKING 4
+#define UPPER "upper_"
+#define CARRIES_BYTES 1000U /* without the fact, the loss of the bond evacuates all VMs */
 
 /* Returns: @otherwise where the file is missing, or the kernel has no answer (the carrier of what is down). */
 static guint64 number(const char *net, const char *interface, const char *file, guint64 otherwise)
@@ -73,13 +76,33 @@ static void read_one(const char *net, const char *interface, GPtrArray *facts)
     g_ptr_array_add(facts, ha_fact_new("uplink", interface, why, out));
 }
 
+static void read_bond(const char *net, const char *bond, GPtrArray *facts)
+{
+    g_autoptr(GPtrArray) above = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(above, g_strdup(bond));
+    for (guint i = 0; i < above->len; i++) { /* the kernel permits no cycles */
+        g_autofree char *path = g_build_filename(net, above->pdata[i], NULL);
+        g_autoptr(GDir) entries = g_dir_open(path, 0, NULL);
+        for (const char *entry; entries && (entry = g_dir_read_name(entries));)
+            if (g_str_has_prefix(entry, UPPER) && !has(net, entry + strlen(UPPER), "macvtap"))
+                g_ptr_array_add(above, g_strdup(entry + strlen(UPPER)));
+    }
+    g_ptr_array_add(above, NULL);
+    g_autofree char *names = g_strjoinv(" ", (char **)above->pdata + 1);
+    if (*names && strlen(names) <= CARRIES_BYTES)
+        g_ptr_array_add(facts, ha_fact_new(HA_BOND_CARRIES, bond, names, 0));
+}
+
 void io_uplink_read(const char *root, GPtrArray *facts)
 {
     g_autofree char *net = g_strconcat(root, "/sys/class/net", NULL);
     g_autoptr(GDir) dir = g_dir_open(net, 0, NULL);
-    for (const char *name; dir && (name = g_dir_read_name(dir));)
+    for (const char *name; dir && (name = g_dir_read_name(dir));) {
         if (strcmp(name, "lo") != 0 && !has(net, name, "tun_flags") && !has(net, name, "master"))
             read_one(net, name, facts);
+        if (has(net, name, "bonding"))
+            read_bond(net, name, facts);
+    }
 }
 
 void io_uplink_look(GPtrArray *facts)

@@ -9,7 +9,7 @@
 #include <glib.h>
 
 /**
- * io_uplink_read - a fact "uplink" for each bridge, and for each other interface that is in none.
+ * io_uplink_read - a fact "uplink" for each bridge, and for each other interface that is in none. Also HA_BOND_CARRIES.
  * @root: "" but in tests: before /sys. @facts: HaFact*: subject its name; value 1: it leads out; else text: why not.
  */
 void io_uplink_read(const char *root, GPtrArray *facts);

@@ -2,7 +2,9 @@
 /* Hosts whose hardware is failing: who leaves, when, and what holds them. */
 #include <string.h>
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/settings/ha_grading.h"
 #include "tests/unit/support/core_bench.h"
 
@@ -577,9 +579,52 @@ static void who_left_comes_home_as_the_policy_says(void **state)
     }
 }
 
+/* vm1 is on br0, which lies on bond0. vm2 is not. */
+static void only_the_vms_that_have_lost_their_uplink_leave(void **state)
+{
+    static const struct {
+        const char *component, *source;
+        const char *need; /* nullable: of vm2, besides its bridge */
+        gboolean memory;  /* fails too */
+        const char *leave;
+    } rows[] = {
+        {"network br0", "network", .leave = "vm1"},
+        {"network bond0", "network", .leave = "vm1"},
+        {"network br0", "network", HA_NEEDS_NETWORK "default", .leave = "vm1 vm2"},
+        {"network br0", "network", .memory = TRUE, .leave = "vm1 vm2"},
+        {"network br0", "admin", .leave = "vm1 vm2"},
+        {"network storage0", "network", .leave = "vm1 vm2"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_fenced();
+        GPtrArray *facts = fixture_report(bench.world, "node1")->facts;
+        g_ptr_array_add(facts, ha_fact_new(HA_BOND_CARRIES, "bond0", "bond0.5 br0", 0));
+        g_ptr_array_add(facts, ha_fact_new("uplink", "br0", "bond0.5 has no carrier", 0));
+        g_ptr_array_set_size(fixture_needs(bench.world, "vm2")->bridges, 0);
+        if (rows[i].need)
+            g_ptr_array_add(fixture_needs(bench.world, "vm2")->storage, g_strdup(rows[i].need));
+        tell_needs(&bench);
+        if (rows[i].memory)
+            warn(&bench, "node1", HA_GRADE_FAILING);
+        HaAlert *alert = warn(&bench, "node1", HA_GRADE_FAILING);
+        g_free(alert->component);
+        g_free(alert->source);
+        alert->component = g_strdup(rows[i].component);
+        alert->source = g_strdup(rows[i].source);
+        later(&bench, 1000);
+        g_autoptr(GPtrArray) names = movers(&bench);
+        ha_strings_sort(names);
+        g_ptr_array_add(names, NULL);
+        g_autofree char *leave = g_strjoinv(" ", (char **)names->pdata);
+        assert_string_equal(leave, rows[i].leave);
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_the_vms_that_have_lost_their_uplink_leave),
         cmocka_unit_test(its_vms_leave_at_once),
         cmocka_unit_test(an_evacuation_waits_between_the_stop_and_the_start),
         cmocka_unit_test(more_leave_it_at_once_than_a_drained_host),

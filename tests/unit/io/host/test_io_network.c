@@ -7,6 +7,7 @@
 
 #include <unistd.h>
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/io/host/io_tap.h"
 #include "agent/io/host/io_uplink.h"
@@ -139,9 +140,22 @@ static void cards_outside_their_bridge_are_found(void **state)
     assert_string_equal(fact->text, "br0");
 }
 
+static void a_bond_names_what_lies_on_it(void **state)
+{
+    const Sys *sys = *state;
+    g_autoptr(GPtrArray) facts = ha_facts_new();
+    put(sys, "bond1", "bonding/mode", "802.3ad 4\n");
+    put(sys, "bond1", "upper_bond1.7", "");
+    put(sys, "bond1.7", "upper_br7", "");
+    io_uplink_read(sys->root, facts);
+    ha_facts_sort(facts);
+    assert_string_equal(ha_facts_find(facts, HA_BOND_CARRIES, "bond1")->text, "bond1.7 br7");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_bond_names_what_lies_on_it, setup, teardown),
         cmocka_unit_test_setup_teardown(a_card_with_a_carrier_leads_out, setup, teardown),
         cmocka_unit_test_setup_teardown(a_second_card_is_enough, setup, teardown),
         cmocka_unit_test_setup_teardown(vms_alone_are_no_way_out, setup, teardown),
