@@ -14,6 +14,8 @@
 #define SLOW_LINK_MBPS 1000u
 #define CONNECTION_MBPS 5000u /* what one core encrypts and sends */
 #define CONNECTIONS_CHOSEN_MAX 8u
+#define ZSTD_GAIN 1.5 /* less is not worth the cores */
+#define ZSTD_RATIO 3u /* by which memory in use shrinks: more cores would wait for the link */
 #define PARALLEL_FROM_MIBPS 100u
 #define PARALLEL_FROM_BYTES (1ull << 30)  /* less is sent in a second or two anyway */
 #define OUTGROWS_FROM_BYTES (16ull << 30) /* a busy guest of this size fills a fragile connection in four passes */
@@ -75,31 +77,51 @@ static gboolean both_know_zstd(const MigWish *wish)
     return MIN(wish->source.libvirt, wish->target.libvirt) >= ZSTD_SINCE;
 }
 
+/* What the migration may send. Returns: MiB/s; 0: not known. */
+static guint64 rate_mibps(const MigWish *wish)
+{
+    guint64 link_mibps = (guint64)wish->link_mbps * 1000000 / 8 >> 20;
+
+    return link_mibps && wish->bandwidth_mibps ? MIN(link_mibps, wish->bandwidth_mibps)
+                                               : MAX(link_mibps, wish->bandwidth_mibps);
+}
+
+/* Do @cores compress clearly more than could be sent without compression? */
+static gboolean outruns_link(const MigWish *wish, guint cores)
+{
+    return rate_mibps(wish) && (double)cores * wish->zstd_mibps >= ZSTD_GAIN * (double)rate_mibps(wish);
+}
+
+gboolean mig_options_may_compress(const MigWish *wish)
+{
+    return both_know_zstd(wish) && suits_parallel(wish) && !wish->postcopy && rate_mibps(wish) &&
+           wish->idle_cores >= MIG_CONNECTIONS;
+}
+
 /* A guest that writes much gets there sooner by the changes alone, which zstd can't send. */
 static gboolean suits_zstd(const MigWish *wish)
 {
-    guint64 link_bytes_per_s = (guint64)wish->link_mbps * 1000000 / 8;
-
-    return both_know_zstd(wish) && suits_parallel(wish) && wish->idle_cores >= wish->connections &&
-           wish->written_known && wish->written_bytes_per_s < link_bytes_per_s / CALM_SHARE;
+    return mig_options_may_compress(wish) && wish->idle_cores >= wish->connections &&
+           outruns_link(wish, wish->connections) && wish->written_known &&
+           wish->written_bytes_per_s < (rate_mibps(wish) << 20) / CALM_SHARE;
 }
 
-gboolean mig_options_is_slow(const MigWish *wish)
+static gboolean is_slow(const MigWish *wish)
 {
     return wish->link_mbps != 0 && wish->link_mbps <= SLOW_LINK_MBPS;
 }
 
 static HaTransport by_link(const MigWish *wish)
 {
-    gboolean slow = mig_options_is_slow(wish);
+    gboolean slow = is_slow(wish);
 
+    if (suits_zstd(wish) && (slow || wish->mem_bytes >= PARALLEL_FROM_BYTES))
+        return HA_TRANSPORT_ZSTD;
     if (!slow && wish->mem_bytes >= PARALLEL_FROM_BYTES && suits_parallel(wish) &&
         (!wish->postcopy || parallel_permits_postcopy(wish)))
         return HA_TRANSPORT_PARALLEL;
     /* A guest that may need post-copy is given the one stream on which the switch was tried. */
-    if (!slow || wish->postcopy)
-        return HA_TRANSPORT_PLAIN;
-    return suits_zstd(wish) ? HA_TRANSPORT_ZSTD : HA_TRANSPORT_XBZRLE;
+    return !slow || wish->postcopy ? HA_TRANSPORT_PLAIN : HA_TRANSPORT_XBZRLE;
 }
 
 /* Returns: static: why these two hosts, or this guest, can't have it; NULL: they can. */
@@ -135,7 +157,14 @@ gboolean mig_options_is_fragile(const MigWish *wish)
 guint mig_options_connections(const MigWish *wish)
 {
     guint useful = parallel_is_safe(wish) ? MIN(wish->link_mbps / CONNECTION_MBPS, wish->idle_cores) : 0;
+    MigWish compressed = *wish;
 
+    compressed.connections = MIG_CONNECTIONS;
+    while (compressed.connections < MIN(wish->idle_cores, CONNECTIONS_CHOSEN_MAX) && wish->zstd_mibps &&
+           (guint64)compressed.connections * wish->zstd_mibps < ZSTD_RATIO * rate_mibps(wish))
+        compressed.connections++;
+    if (mig_options_transport(&compressed) == HA_TRANSPORT_ZSTD)
+        useful = MAX(useful, compressed.connections);
     return CLAMP(useful, MIG_CONNECTIONS, CONNECTIONS_CHOSEN_MAX);
 }
 

@@ -79,6 +79,7 @@ typedef struct {
     gboolean written_known;
     guint64 written_bytes_per_s; /* different pages that the guest changes */
     guint idle_cores;            /* of this host */
+    guint zstd_mibps;            /* what one of them compresses; 0: not known */
     gboolean outgrew;            /* an attempt had more to send than one encrypted connection carries */
 } MigWish;
 
@@ -94,16 +95,17 @@ void mig_wish_init(MigWish *wish);
 
 /**
  * mig_options_transport - the transport that @wish comes to: its own, or for HA_TRANSPORT_AUTO the one that suits link
- * and guest. Parallel streams from 1 GiB and QEMU 9.0 up, unless the link is slow or the limit low. Up to 1 Gbit/s, and
- * not with post-copy: compressed ones where both hosts know them, this one has cores to spare, and the guest is sure to
- * end; else the changes of pages alone. Else plain. Never RDMA. But parallel streams rather than a fragile one for a
- * guest that may outgrow it. The same where @wish yields, and the hosts or the guest lack what it names, or may outgrow
- * it.
+ * and guest. Compressed streams where both hosts know them, this one's idle cores compress clearly more than the link
+ * and the limit let through, and the guest is sure to end; not with post-copy. Else parallel streams from 1 GiB and
+ * QEMU 9.0 up, unless the link is slow or the limit low. Up to 1 Gbit/s, and not with post-copy: the changes of pages
+ * alone. Else plain. Never RDMA. But parallel streams rather than a fragile one for a guest that may outgrow it. The
+ * same where @wish yields, and the hosts or the guest lack what it names, or may outgrow it.
  */
 HaTransport mig_options_transport(const MigWish *wish);
 
-/** mig_options_is_slow - is the link known to be so slow that compression pays? */
-gboolean mig_options_is_slow(const MigWish *wish);
+/** mig_options_may_compress - could HA_TRANSPORT_AUTO come to zstd? Only then do the dirty rate and zstd_mibps matter.
+ */
+gboolean mig_options_may_compress(const MigWish *wish);
 
 /** mig_options_is_fragile - does @wish come to one connection that carries only so much (mig_stream.h)? */
 gboolean mig_options_is_fragile(const MigWish *wish);

@@ -9,6 +9,7 @@
 #include "agent/migrate/mig_settle.h"
 #include "agent/migrate/mig_side.h"
 #include "agent/migrate/mig_stream.h"
+#include "agent/migrate/mig_zstd.h"
 
 #include <libvirt/libvirt.h>
 #include <string.h>
@@ -133,9 +134,11 @@ void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *v
     wish->mem_bytes = domain ? domain->mem_bytes : 0;
     wish->locks_memory = domain && domain->locks_memory;
     wish->has_rdma = mig_link_has_rdma();
-    wish->written_known = mig_options_is_slow(wish) && /* it is a question to QEMU, and matters only there */
-                          mig_host_written(local, vm, &wish->written_bytes_per_s, MIG_HOST_CALL_MS);
     wish->idle_cores = idle_cores();
+    if (mig_options_may_compress(wish)) {
+        wish->written_known = mig_host_written(local, vm, &wish->written_bytes_per_s, MIG_HOST_CALL_MS);
+        wish->zstd_mibps = mig_zstd_mibps();
+    }
     wish->connections = mig_options_connections(wish);
 }
 

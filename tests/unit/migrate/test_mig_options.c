@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_options.h"
+#include "agent/migrate/mig_zstd.h"
 
 #include "agent/migrate/mig_error.h"
 
@@ -13,7 +14,7 @@
 #define DEBIAN_12 .source = {9000000, 7002022}, .target = {9000000, 7002022}
 #define DEBIAN_13 .source = {11003000, 10000013}, .target = {11003000, 10000013}
 #define QEMU_10_1 .source = {11006000, 10001000}, .target = {11006000, 10001000}
-#define CALM .written_known = TRUE, .written_bytes_per_s = 8 << 20, .idle_cores = 2
+#define CALM .written_known = TRUE, .written_bytes_per_s = 8 << 20, .idle_cores = 2, .zstd_mibps = 300
 #define THROTTLE .throttle = TRUE, .throttle_percent = 20, .throttle_more_percent = 10
 
 static const char *const one_disk[] = {"vda", NULL};
@@ -393,9 +394,38 @@ static void across_the_border(void **state)
     assert_int_equal(taken.flags, (ALWAYS & ~VIR_MIGRATE_PEER2PEER) | VIR_MIGRATE_UNDEFINE_SOURCE | VIR_MIGRATE_PAUSED);
 }
 
+static void zstd_is_chosen_where_the_idle_cores_outrun_the_link(void **state)
+{
+    static const struct {
+        guint link_mbps, limit_mibps, idle_cores, zstd_mibps;
+        HaTransport transport;
+        guint connections;
+    } rows[] = {
+        {1000, 0, 2, 300, HA_TRANSPORT_ZSTD, 2},
+        {1000, 0, 2, 60, HA_TRANSPORT_XBZRLE, 2},
+        {1000, 0, 16, 60, HA_TRANSPORT_ZSTD, 6},
+        {2500, 0, 4, 300, HA_TRANSPORT_ZSTD, 3},
+        {10000, 0, 4, 300, HA_TRANSPORT_PARALLEL, 2},
+        {10000, 0, 32, 300, HA_TRANSPORT_ZSTD, 8},
+        {25000, 0, 32, 300, HA_TRANSPORT_PARALLEL, 5},
+        {25000, 200, 32, 300, HA_TRANSPORT_ZSTD, 5},
+        {0, 0, 32, 300, HA_TRANSPORT_PARALLEL, 2},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        MigWish wish = {DEBIAN_13, .mem_bytes = 8ULL << 30, .written_known = TRUE, .link_mbps = rows[i].link_mbps,
+            .bandwidth_mibps = rows[i].limit_mibps, .idle_cores = rows[i].idle_cores, .zstd_mibps = rows[i].zstd_mibps};
+
+        wish.connections = mig_options_connections(&wish);
+        assert_int_equal(mig_options_transport(&wish), rows[i].transport);
+        assert_int_equal(wish.connections, rows[i].connections);
+    }
+    assert_in_range(mig_zstd_mibps(), 1, G_MAXUINT16 - 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(zstd_is_chosen_where_the_idle_cores_outrun_the_link),
         cmocka_unit_test(streams),
         cmocka_unit_test(encryption_and_zero_copy),
         cmocka_unit_test(means_of_an_end),
