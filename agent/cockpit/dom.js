@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Elements. What comes from outside becomes a text node or the value of an attribute, never markup. */
 
-const SVG = new Set(["svg", "path", "rect", "line", "g"]);
+const SVG = new Set(["svg", "path", "rect", "line", "g", "title"]);
 
 /* el("a", { href: "#/", class: "vm" }, "text", [more]): false and null are left out, of attributes and of children. */
 export function el(tag, attributes, ...children) {

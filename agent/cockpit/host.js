@@ -11,6 +11,7 @@ import { freeText, fullness, host as drawHost, legend, vmCount } from "./picture
 import { may } from "./program.js";
 import { hostStorage } from "./storage.js";
 import { answered, card, commas, dotted, facts, meter, needsAdministrator, table, top } from "./table.js";
+import { usage } from "./usage.js";
 import { _, ago, count, memory, number } from "./words.js";
 
 function memoryMeter(model, nodes) {
@@ -101,7 +102,7 @@ export function host(app) {
         top(conditionText(node) ? `${name}: ${conditionText(node)}` : name, dotted([link(["hosts"], _("All hosts")), vmCount(vms.length), _("memory $0 full", fullness(usedOn(model, node), node)),
             node.hardware_alert, !isEvacuation(node) && node.drain_by && _("drained by $0", node.drain_by), node.drain_reason, node.drain_since_s && ago(model.status.time_s - node.drain_since_s)]), buttons(node)),
         problemsOf(model, name), el("div", { class: "pair even" }, overview(model, node), picture(model, node)),
-        hardware(node), hostStorage(node), vms.length > 8 && card(_("Virtual machines"), vmTable(vms, Infinity)),
+        usage(node), hardware(node), hostStorage(node), vms.length > 8 && card(_("Virtual machines"), vmTable(vms, Infinity)),
         card(_("Recent events"), answered(follow(["events", `--node=${name}`, "-n", "10"]), eventTable)),
         explanation(app, _("Whether the host accepts VMs, and why"), name), terminal(["node", "show", name]),
     ];

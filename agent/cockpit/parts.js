@@ -94,3 +94,6 @@ export function eventList(events, now_s) {
 /* The answer of `hactl events`, the newest first. */
 export const eventTable = ({ events }) => table([[_("Time"), event => moment(event.time_s), "tight"], [_("Event"), event => el("span", { class: LOUD.has(event.kind) && "loud" }, event.sentence), "long"]],
     events.slice().reverse(), (event, i) => `${event.id} ${i}`, _("No events."));
+
+const REASONS = () => ({ admin: _("manual"), drain: _("drain"), return: _("return after a drain"), balance: _("load balancing"), storage: _("storage loss") });
+export const moveReason = move => move.alert ? [_("failing hardware"), el("div", { class: "soft" }, move.alert)] : move.failback ? _("Failback") : REASONS()[move.reason] || move.reason;

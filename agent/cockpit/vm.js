@@ -4,7 +4,7 @@ import { button, change, command, sure, terminal, typed } from "./act.js";
 import { follow, load } from "./answers.js";
 import { el } from "./dom.js";
 import { fitter, look } from "./model.js";
-import { eventTable, explanation, groupLink, hostLink, link, problemsOf, search, vmBadge, vmState, vmTable } from "./parts.js";
+import { eventTable, explanation, groupLink, hostLink, link, moveReason, problemsOf, search, vmBadge, vmState, vmTable } from "./parts.js";
 import { vmCount } from "./picture.js";
 import { may, naming } from "./program.js";
 import { answered, badge, badgeOf, card, commas, dotted, empty, facts, meter, needsAdministrator, table, top } from "./table.js";
@@ -107,10 +107,9 @@ function devices(vm) {
 /* ---- history ---- */
 
 const RESULTS = () => ({ landed: ["good", _("completed")], failed: ["bad", _("failed")], cancelled: ["off", _("canceled")], lost: ["bad", _("lost")] });
-const REASONS = () => ({ admin: _("manual"), drain: _("drain"), return: _("return after a drain"), balance: _("load balancing"), storage: _("storage loss") });
 
 const migrations = ({ moves }) => table([
-    [_("Time"), move => moment(move.time_s), "tight"], [_("From"), move => move.from && hostLink(move.from)], [_("To"), move => move.to && hostLink(move.to)], [_("Reason"), move => move.alert ? [_("failing hardware"), el("div", { class: "soft" }, move.alert)] : move.failback ? _("Failback") : REASONS()[move.reason] || move.reason],
+    [_("Time"), move => moment(move.time_s), "tight"], [_("From"), move => move.from && hostLink(move.from)], [_("To"), move => move.to && hostLink(move.to)], [_("Reason"), moveReason],
     [_("Result"), move => [badgeOf(RESULTS(), move.result), move.mode === "restart" && el("div", { class: "soft" }, _("restart, not a live migration")), move.text && el("div", { class: "soft" }, move.text)]], [_("Duration"), move => move.move_ms && duration(move.move_ms), "number"],
     [_("Downtime"), ({ transfer }) => transfer && transfer.pause_ms !== null && milliseconds(transfer.pause_ms), "number"], [_("Transferred"), ({ transfer }) => transfer && transfer.sent_bytes && bytes(transfer.sent_bytes), "number"],
 ], moves.slice().reverse(), move => move.id, _("This VM has not been migrated."));

@@ -43,6 +43,7 @@ export function ago(seconds) {
 }
 
 export const clock = seconds => new Date(seconds * 1000).toLocaleTimeString(language);
+export const hour = seconds => new Date(seconds * 1000).toLocaleTimeString(language, { timeStyle: "short" });
 export const moment = seconds => new Date(seconds * 1000).toLocaleString(language, { dateStyle: "medium", timeStyle: "medium" });
 export const day = seconds => new Date(seconds * 1000).toLocaleDateString(language, { weekday: "long", month: "long", day: "numeric" });
 

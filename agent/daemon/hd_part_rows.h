@@ -50,5 +50,6 @@ ROW(hang, HdHang)
 ROW(shutdown, HdShutdown)
 ROW(notify, HdNotify)
 ROW(metrics, HdMetrics)
+ROW(usage, HdUsage) /* its stop can wait for the disk */
 ROW(trim, HdTrim)
 ROW(history, HdHistory) /* its stop can wait for the disk */

@@ -9,6 +9,7 @@ ROW(ST_DEFINITIONS, ST_LIB, "definitions", "hactld", "agent, hactl", "a month af
 ROW(ST_FIRMWARE, ST_LIB, "firmware", "hactld", "agent, hactl", "a month after the last use")
 ROW(ST_FORMER_DISKS, ST_LIB, "former-disks", "hactld", "agent, hactl, hactld", "a month after the last use")
 ROW(ST_EVENTS, ST_LIB, "events", "hactld", "hactld", "a year")
+ROW(ST_USAGE, ST_LIB, "usage", "hactld", "hactld", "a day")
 ROW(ST_PLACES, ST_LIB, "places", "hactld", "hook, agent, hactl", "until replaced")
 ROW(ST_POOLS, ST_LIB, "pools", "hactld", "agent", "until replaced")
 ROW(ST_NAMED_POOLS, ST_LIB, "named-pools", "hactl", "hactl, hactld", "until the pool is removed")

@@ -43,6 +43,8 @@ static Row row_of(const WireCall *call)
         return (Row){HA_ACCESS_VIEWER, "explain"};
     case HACTL__CALL_KIND__CALL_CAPACITY:
         return (Row){HA_ACCESS_VIEWER, "capacity"};
+    case HACTL__CALL_KIND__CALL_USAGE:
+        return (Row){HA_ACCESS_VIEWER, "node load"};
     case HACTL__CALL_KIND__CALL_COMPAT:
         return (Row){HA_ACCESS_VIEWER, "compat"};
     case HACTL__CALL_KIND__CALL_BASELINE:

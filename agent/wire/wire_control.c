@@ -125,8 +125,17 @@ static gboolean take_lost(const Hactl__Call *message, WireCall *call, GError **e
     return TRUE;
 }
 
+static gboolean take_usage(const Hactl__Call *message, WireCall *call, GError **error)
+{
+    if (message->node == NULL || message->vm != NULL || message->moves)
+        return mismatch(error, "a usage call takes call.node, and nothing else");
+    return take_lost(message, call, error);
+}
+
 static gboolean take_vm(const Hactl__Call *message, WireCall *call, GError **error)
 {
+    if (message->kind == HACTL__CALL_KIND__CALL_USAGE)
+        return take_usage(message, call, error);
     if (message->kind == HACTL__CALL_KIND__CALL_EXPLAIN)
         return take_explain(message, call, error);
     if (message->kind == HACTL__CALL_KIND__CALL_NOTIFY_TEST)

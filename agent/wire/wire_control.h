@@ -110,6 +110,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(WireResult, wire_result_free)
 GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gint64 now_ms, gboolean last);
 GBytes *wire_capacity_build(const HaCapacity *capacity, const HaConfig *config);
 GBytes *wire_compat_build(const HaCompat *compat);
+/** wire_usage_build - @samples: HaUsageSample. */
+GBytes *wire_usage_build(const GArray *samples, gint64 now_s);
 GBytes *wire_plan_build(const HaPlan *plan);
 /** wire_notes_build - @notes: HaNote*, ascending id. @after_id: only those with a greater id; 0 for all. */
 GBytes *wire_notes_build(const GPtrArray *notes, guint64 after_id, gboolean last);

@@ -6,6 +6,7 @@
 #include "agent/wire/wire_control.h"
 #include "agent/wire/wire_note.h"
 #include "agent/core/problem/ha_finding.h"
+#include "agent/core/history/ha_usage.h"
 
 static const HaField concern_fields[] = {
     {HA_AT(HaFinding, id), HA_FIELD_NAME},
@@ -65,6 +66,30 @@ GBytes *wire_explanation_build(const GPtrArray *lines)
     for (guint i = 0; i < lines->len; i++)
         message.lines[i] = wire_arena_prose(arena, lines->pdata[i]);
     result.explanation = &message;
+    return wire_result_pack(&result, TRUE);
+}
+
+GBytes *wire_usage_build(const GArray *samples, gint64 now_s)
+{
+    g_autofree Hactl__UsageSample *all = g_new(Hactl__UsageSample, samples->len + 1);
+    g_autofree Hactl__UsageSample **pointers = g_new(Hactl__UsageSample *, samples->len + 1);
+    Hactl__Usage message = HACTL__USAGE__INIT;
+    Hactl__Result result = HACTL__RESULT__INIT;
+    for (guint i = 0; i < samples->len; i++) {
+        const HaUsageSample *sample = &g_array_index(samples, HaUsageSample, i);
+        Hactl__UsageSample *one = pointers[i] = &all[i];
+        hactl__usage_sample__init(one);
+        one->time_s = sample->time_s;
+        WIRE_SET(one, cpu_permille, sample->of[HA_USAGE_CPU]);
+        WIRE_SET(one, memory_permille, sample->of[HA_USAGE_MEMORY]);
+        WIRE_SET(one, disk_kib_per_s, sample->of[HA_USAGE_DISK]);
+        WIRE_SET(one, net_in_kib_per_s, sample->of[HA_USAGE_NET_IN]);
+        WIRE_SET(one, net_out_kib_per_s, sample->of[HA_USAGE_NET_OUT]);
+    }
+    message.time_s = now_s;
+    message.n_samples = samples->len;
+    message.samples = pointers;
+    result.usage = &message;
     return wire_result_pack(&result, TRUE);
 }
 

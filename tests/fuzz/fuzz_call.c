@@ -34,6 +34,9 @@ static void is_complete(const WireCall *call)
     case HACTL__CALL_KIND__CALL_EXPLAIN:
         g_assert(call->request == NULL && call->xml == NULL && (call->vm != NULL || call->node != NULL));
         return;
+    case HACTL__CALL_KIND__CALL_USAGE:
+        g_assert(call->request == NULL && call->xml == NULL && call->vm == NULL && call->node != NULL);
+        return;
     case HACTL__CALL_KIND__CALL_STORE:
         g_assert(call->request == NULL && call->xml == NULL && call->definitions->len > 0);
         return;

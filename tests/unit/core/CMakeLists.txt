@@ -38,6 +38,7 @@ ha_unit_test(ground/ground_uuid ha_core)
 
 ha_unit_test(history/core_history ha_core)
 ha_unit_test(history/core_told ha_core)
+ha_unit_test(history/core_usage ha_core)
 
 ha_unit_test(migration/core_move_pairs ha_core)
 ha_unit_test(migration/core_outlook ha_core)

@@ -181,7 +181,7 @@ static void the_nearest_verb_is_named(void **state)
         const char *words[2];
         const char *named;
     } rows[] = {{{"stats"}, "hactl status"}, {{"dran"}, "hactl drain"}, {{"vm", "strat"}, "hactl vm start"},
-        {{"node"}, "'hactl node list', 'hactl node show', 'hactl node add'"}, {{"vm", "frobnicate"}, "hactl vm add"},
+        {{"node"}, "'hactl node list', 'hactl node show', 'hactl node load'"}, {{"vm", "frobnicate"}, "hactl vm add"},
         {{"frobnicate"}, "hactl help"}, {{""}, "hactl help"}, {{"lst"}, "list"}, /* and words of other tools */
         {{"vm", "move"}, "hactl migrate VM"}, {{"vm", "migrate"}, "hactl migrate VM"}, {{"move"}, "hactl migrate VM"},
         {{"ls"}, "hactl vm list"}, {{"list"}, "hactl vm list"}, {{"show"}, "hactl vm show VM"},
