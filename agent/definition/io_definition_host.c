@@ -350,6 +350,7 @@ void io_definition_host(const xmlNode *root, HaNeeds *needs)
     const xmlNode *devices = io_xml_child(root, "devices");
 
     read_pages(needs, root);
+    needs->frees_pages = io_xml_attr_is(io_xml_child(devices, "memballoon"), "freePageReporting", "on");
     read_pins(needs, root);
     read_machine(needs, root);
     read_pci(needs, root);

@@ -223,7 +223,7 @@ static gboolean take_values(CliOptions *options, const GArray *typed, GError **e
 
 gboolean cli_options_parse(const CliOption *rows, char *const *argv, CliOptions *ret_options, GError **error)
 {
-    g_auto(CliOptions) options = {.rows = rows, .wait = TRUE};
+    g_auto(CliOptions) options = {.rows = rows, .wait = TRUE, .free_pages = -1};
     g_auto(GStrv) plain = take_restarts(argv, &options);
     EACH_ROW(row, rows)
         if (!check_flags(row, plain, error))

@@ -63,6 +63,7 @@ typedef struct {
     gboolean lines_given;
     gboolean start, remove_disks, no_freeze;
     gboolean check_only, accept_pci;
+    gint free_pages;               /* a gboolean; -1: not given */
     guint32 vcpus;                 /* 0: not given */
     guint32 lose;                  /* 1..HA_CAPACITY_LOSE_MAX; 0: not given */
     gint64 since_s, until_s;       /* Unix; 0: not given */

@@ -18,6 +18,7 @@ typedef struct {
     GPtrArray *disk_pools; /* char*, likewise: those of them with a disk other than a CD-ROM or a floppy */
     GPtrArray *growing;    /* char*, likewise: io_definition_disks_growing */
     gboolean huge_pages;  /* its memory comes out of what the host has set aside as huge pages, and nothing else does */
+    gboolean frees_pages; /* free page reporting: the guest returns unused memory to the host, and may take it back */
     GPtrArray *disks;     /* char*: those that this VM alone may write to, as ha_disk.h spells them */
     GPtrArray *macs;      /* char*, ascending: its interfaces' addresses, lower case */
     GPtrArray *ports;     /* char*, ascending: what one VM of a host alone can have, by the name that the

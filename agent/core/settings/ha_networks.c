@@ -182,6 +182,7 @@ HaNeeds *ha_networks_needs(const HaNetworks *networks, const HaNeeds *needs)
     there->mem_mib = needs->mem_mib;
     there->vcpus = needs->vcpus;
     there->huge_pages = needs->huge_pages;
+    there->frees_pages = needs->frees_pages;
     there->local_disk = g_strdup(needs->local_disk);
     there->uncopied = g_strdup(needs->uncopied);
     there->based_disk = g_strdup(needs->based_disk);

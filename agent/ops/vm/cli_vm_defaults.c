@@ -4,6 +4,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/cli_error.h"
+#include "agent/ops/vm/cli_balloon.h"
 #include "agent/ops/vm/cli_cpu.h"
 #include "agent/definition/io_definition_device.h"
 #include "agent/io/libvirt/io_libvirt.h"
@@ -140,6 +141,7 @@ static GBytes *complete(GBytes *xml, const char *virt, GError **error)
     add_serial_console(devices);
     add_pcie_ports(root, devices);
     bypass_host_cache(devices);
+    cli_balloon_default(root);
     name_uefi_variables(root);
     return indented(root);
 }

@@ -9,6 +9,7 @@
 
 #include "agent/base/io_xml.h"
 #include "agent/cli/cli_error.h"
+#include "agent/ops/vm/cli_balloon.h"
 #include "agent/ops/vm/cli_vm_add.h"
 #include "agent/ops/vm/cli_vm_defaults.h"
 #include "tests/unit/support/cli_fixture.h"
@@ -122,9 +123,48 @@ static void only_a_refusal_shows_that_nothing_was_added(void **state)
     }
 }
 
+static void free_page_reporting_is_enabled_where_it_suits(void **state)
+{
+    static const struct {
+        const char *xml;
+        gboolean by_default, on_request;
+    } rows[] = {
+        {"", TRUE, TRUE},
+        {"<devices><memballoon model='virtio'/><hostdev type='usb'/></devices>", TRUE, TRUE},
+        {"<devices><memballoon model='none'/></devices>", FALSE, TRUE},
+        {"<devices><memballoon model='virtio' freePageReporting='off'/></devices>", FALSE, TRUE},
+        {"<memoryBacking><hugepages/></memoryBacking>"},
+        {"<memoryBacking><locked/></memoryBacking>"},
+        {"<memoryBacking><allocation mode='immediate'/></memoryBacking>"},
+        {"<memoryBacking><access mode='shared'/></memoryBacking>"},
+        {"<devices><hostdev type='pci'/></devices>"},
+        {"<devices><interface type='hostdev'/></devices>"},
+        {"<launchSecurity type='sev'/>"},
+        {"<cputune><vcpusched vcpus='0' scheduler='fifo'/></cputune>"},
+    };
+    static const char enabled[] = "//memballoon[@model='virtio'][@freePageReporting='on']";
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *xml = g_strconcat("<domain>", rows[i].xml, "</domain>", NULL);
+        g_autoptr(xmlDoc) doc = completed(xml);
+        g_autoptr(GBytes) given = g_bytes_new(xml, strlen(xml));
+        g_autoptr(GError) error = NULL;
+        g_autoptr(GBytes) on = cli_balloon_set(given, TRUE, &error);
+        assert_int_equal(count(doc, enabled), rows[i].by_default);
+        assert_int_equal(g_error_matches(error, CLI_ERROR, CLI_EXIT_REFUSED), !rows[i].on_request);
+        if (!on)
+            continue;
+        g_autoptr(GBytes) off = cli_balloon_set(on, FALSE, NULL);
+        g_autoptr(xmlDoc) with = io_xml_parse(g_bytes_get_data(on, NULL), (gssize)g_bytes_get_size(on), NULL);
+        g_autoptr(xmlDoc) without = io_xml_parse(g_bytes_get_data(off, NULL), (gssize)g_bytes_get_size(off), NULL);
+        assert_int_equal(count(with, enabled), 1);
+        assert_int_equal(count(without, "//memballoon[not(@freePageReporting)]"), 1);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(free_page_reporting_is_enabled_where_it_suits),
         cmocka_unit_test(a_bare_definition_is_completed),
         cmocka_unit_test(what_is_there_stays),
         cmocka_unit_test(uefi_variables_are_not_named_after_the_vm),
