@@ -59,10 +59,10 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
     io_host_set_reserve(host->io, daemon->settings.reserve_bytes);
     if (!io_host_fill(host->io, report, &error))
         g_warning("%s", error->message);
-    io_cards_fill(host->cards, report);
     io_libvirt_fill(daemon->libvirt, report);
     io_progress_fill(host->progress, report);
     io_storage_fill(daemon->storage, report);
+    io_cards_fill(host->cards, report);
     io_facts_fill(daemon->facts, report);
     if (daemon->booted_s)
         g_ptr_array_add(report->facts, ha_fact_new(HA_BOOTED, "", NULL, daemon->booted_s));

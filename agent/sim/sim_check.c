@@ -7,6 +7,7 @@
 #include "agent/sim/sim_beat.h"
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_failback.h"
+#include "agent/sim/sim_load.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
@@ -94,8 +95,8 @@ static void check_tally(Sim *sim, const Tally *tally, guint limit, const char *w
 static void check_limits(Sim *sim)
 {
     Tally total = {0}, at[SIM_NODES_MAX] = {{0}};
-    guint per_node = sim->migration_limit ? sim->migration_limit : 2,
-          per_cluster = sim->moves_per_cluster ? sim->moves_per_cluster : 4;
+    guint slots = sim_load_slots(sim), per_node = sim->migration_limit ? sim->migration_limit : slots,
+          per_cluster = sim->moves_per_cluster ? sim->moves_per_cluster : 2 * slots;
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];
         if (!is_automatic(sim, vm) || is_cut_off(sim, vm))

@@ -269,6 +269,9 @@ static void set_probe_hosts(Sim *sim, const HaChange *change)
     g_free(vm->probe_also);
     vm->probe_on = g_strdup(change->node);
     vm->probe_also = g_strdup(change->value);
+    guint node = sim_find_node(sim, change->node);
+    if (node != SIM_NOBODY && !vm->places[node].known && sim->nodes[node].state == HA_NODE_ONLINE)
+        vm->places[node] = (SimPlace){.known = TRUE, .active = sim_host_has(sim, node, (guint)(vm - sim->vms))};
 }
 
 static void set_property(Sim *sim, const HaChange *change)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_daemon.h"
 
+#include "agent/sim/sim_load.h"
 #include "agent/sim/sim_mover.h"
 #include "agent/wire/wire_cast.h"
 #include "agent/sim/sim_beat.h"
@@ -240,6 +241,7 @@ static HaNeeds *needs_of(const Sim *sim, const SimVm *vm, const char *hash)
     needs->local_disk = g_strdup(vm->local_disk);
     g_ptr_array_add(needs->bridges, g_strdup("br0"));
     sim_pool_needs(sim, vm, needs);
+    sim_load_needs(sim, vm, needs);
     return needs;
 }
 

@@ -8,6 +8,7 @@
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_life.h"
+#include "agent/sim/sim_load.h"
 #include "agent/sim/sim_mover.h"
 #include "agent/sim/sim_net.h"
 #include "agent/sim/sim_lock.h"
@@ -317,7 +318,8 @@ static void plan_end(Sim *sim, guint vm, gint64 takes_ms)
 static void begin_job(Sim *sim, guint vm, guint from, guint to)
 {
     SimVm *self = &sim->vms[vm];
-    gint64 takes_ms = (800 + (gint64)self->mem_mib * 1000 / MIB_PER_S) * sim_draw(sim, 70, 150) / 100;
+    gint64 sent_ms = sim->reference ? sim_load_migration_ms(sim, vm) : (gint64)self->mem_mib * 1000 / MIB_PER_S;
+    gint64 takes_ms = (800 + sent_ms) * sim_draw(sim, 70, 150) / 100;
     self->job = self->job_agent = TRUE;
     self->job_cancelled = self->job_mover = FALSE;
     self->job_from = from;
@@ -521,6 +523,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
         sim_guest_report(sim, i, vm);
         g_ptr_array_add(report->vms, vm);
     }
+    sim_load_report(sim, node, report);
     sim_mover_report(sim, node, report);
     sim_life_report(sim, node, report);
     sim_alert_report(sim, node, report);

@@ -23,6 +23,7 @@
  *   sim_disarm     a cluster that is disarmed     sim_guest  guests that hang
  *   sim_site       sites that lose their power or their link; sim_vote: the third vote; sim_watchdog: hosts that reset themselves
  *   sim_faults     what can go wrong       sim_seed   a seed's cluster, its faults and its admins
+ *   sim_load       memory and traffic on the reference clusters of sim_reference; sim_load_seed: their seeds
  *   sim_life_seed  a seed of ordinary life
  *   sim_groups     a seed's groups, and what its admins ask of them
  *   sim_script     scenarios as text       sim_import a live cluster's export as a simulated one
@@ -35,6 +36,7 @@
 
 #include "agent/core/ha_core.h"
 #include "agent/core/ha_mover_rule.h"
+#include "agent/sim/sim_reference.h"
 
 #define SIM_NODES_MAX 32u /* bits of a mask */
 #define SIM_VMS_MAX 1024u
@@ -242,11 +244,19 @@ typedef struct {
     HaVmEnd ended_how;
 } SimLife;
 
+/* A VM of a reference cluster: sim_load.c */
+typedef struct {
+    guint64 pages_mib; /* its memory, if that is in huge pages; then its mem_mib is 0 */
+    double disk_mibps, net_mibps;
+    guint member; /* of a bond, which its traffic is hashed to */
+} SimVmLoad;
+
 typedef struct {
     char *name;
     char *hash;
     char *other_hash; /* nullable: the definition that an edit switches to */
     SimLife life;
+    SimVmLoad load;
     guint64 mem_mib;
     guint vcpus;
     guint32 cpu_permille;           /* of one core, all the time */
@@ -313,6 +323,8 @@ typedef struct {
     char *name;
     guint64 mem_mib;
     guint cores;
+    gint64 service_mib;  /* of a reference cluster: what other services take */
+    double backup_mibps; /* and what they send through the management card */
     gboolean older; /* its hactld does not know failback */
     gint64 fit_ms, unfit_ms; /* when it last became fit, and unfit, for a failback: sim_failback.c */
     gboolean away; /* it is off when the simulation begins */
@@ -390,6 +402,7 @@ struct Sim {
     SimCheck *check;
     SimStays *stays;
     SimTruth *truth;
+    const SimReference *reference; /* nullable */
     gboolean imported; /* a real cluster with an unknown past, so statements are not checked */
     /* the group */
     guint64 ring;

@@ -50,8 +50,12 @@ static void put_candidate(WireArena *arena, gconstpointer object, gpointer out)
 
 static void put_move(WireArena *arena, gconstpointer object, gpointer out)
 {
+    const HaPlanMove *move = object;
+    Hactl__PlanMove *message = out;
     wire_block_split(out);
-    ((Hactl__PlanMove *)out)->outlook = wire_outlook_put(arena, &((const HaPlanMove *)object)->outlook);
+    message->outlook = wire_outlook_put(arena, &move->outlook);
+    if (move->huge_pages_mib)
+        WIRE_SET(message, mem_mib, move->mem_mib + move->huge_pages_mib);
 }
 
 static WireType wire_candidate = {NULL, &candidate_record, &hactl__candidate__descriptor, .put = put_candidate};

@@ -12,6 +12,10 @@ add_executable(test_excuses test_excuses.c)
 target_link_libraries(test_excuses PRIVATE ha_sim PkgConfig::CMOCKA)
 add_test(NAME sim.excuses COMMAND test_excuses)
 
+add_executable(test_reference test_reference.c)
+target_link_libraries(test_reference PRIVATE ha_sim ha_io PkgConfig::CMOCKA)
+add_test(NAME sim.reference COMMAND test_reference)
+
 # What hactl says of simulated runs is true.
 add_executable(test_client test_client.c)
 target_link_libraries(test_client PRIVATE ha_commands ha_sim PkgConfig::CMOCKA)
@@ -94,6 +98,10 @@ foreach(bug stale-job vague eager timid homesick)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --life --hosts 3 --uncounted --seeds 5000 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
+# Servers of real size. Six seeds are one of each kind; those of the sixteen hosts are a long case.
+add_test(NAME sim.search-small COMMAND hactl-sim search --cluster small --seeds 30)
+add_test(NAME sim.search-large COMMAND hactl-sim search --cluster large --seeds 6)
+list(APPEND HA_SIM_TESTS sim.reference sim.search-small sim.search-large)
 file(GLOB HA_SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/scenarios/*.txt)
 foreach(scenario ${HA_SCENARIOS})
     get_filename_component(name ${scenario} NAME_WE)

@@ -26,6 +26,11 @@ seeds() {
         within xargs -P "$(nproc)" -n 1 build/deb/agent/sim/hactl-sim search --keep-going "${@:3}" --seeds 250 --from
 }
 
+reference_seeds() {
+    printf '%s\n' 'unequal --seeds 6' 'large --seeds 240' 'small --seeds 600' |
+        within xargs -P "$(nproc)" -L 1 build/deb/agent/sim/hactl-sim search --keep-going --cluster
+}
+
 sanitizers() {
     within packaging/install-deps --checks
     within sh -c 'cmake --preset asan && cmake --build --preset asan'

@@ -12,7 +12,8 @@
 #include "agent/core/plan/ha_suppose.h"
 #include "agent/core/rules/ha_return_home.h"
 
-#define BANDWIDTH_DEFAULT (100ull << 20) /* bytes/s, until one was measured */
+#define BANDWIDTH_DEFAULT (100ull << 20) /* bytes/s, if no link reports its speed */
+#define ASSUMED_MAX_MIBPS 1600           /* beyond that, the CPU limits a migration sooner than the link */
 #define OVERHEAD_DEFAULT_MS 1000u
 #define WAVE_FACTOR 4u
 
@@ -47,6 +48,18 @@ static guint64 measured_bandwidth(const HaView *view)
             best = MAX(best, ((const HaReportVm *)report->vms->pdata[j])->migration.bandwidth_bytes_per_s);
     }
     return best;
+}
+
+/* Until a migration was measured: most of the slowest link. */
+static guint64 assumed_bandwidth(const HaView *view)
+{
+    guint32 slowest = G_MAXUINT32;
+    for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
+        const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        guint32 mibps = ha_ground_route_mibps(view, node, HA_GROUND_SPEED_LINK);
+        slowest = mibps ? MIN(slowest, mibps) : slowest;
+    }
+    return slowest == G_MAXUINT32 ? BANDWIDTH_DEFAULT : MIN((guint64)slowest * 9 / 10 + 1, ASSUMED_MAX_MIBPS) << 20;
 }
 
 /* Those of the smallest host. */
@@ -91,7 +104,7 @@ HaLimits ha_core_limits(const HaCore *core)
         .moves_per_node = core->settings.moves_per_node,
         .moves_per_cluster = core->settings.moves_per_cluster,
         .moves_per_wave = core->settings.moves_per_node,
-        .bandwidth_bytes_per_s = bandwidth ? bandwidth : BANDWIDTH_DEFAULT,
+        .bandwidth_bytes_per_s = bandwidth ? bandwidth : assumed_bandwidth(core->view),
         .overhead_ms = OVERHEAD_DEFAULT_MS,
         .cap_mibps = core->settings.cap_mibps,
         .host_mibps = core->settings.host_mibps,

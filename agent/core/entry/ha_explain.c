@@ -57,7 +57,7 @@ static void say_where(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines
 {
     HaWhere where = ha_view_where(core->view, vm->name);
     HaLoadFigure load = ha_load_get(core->view->load, vm->name, core->view->now_ms);
-    guint64 mem_mib = ha_view_vm_mem_mib(core->view, vm->name);
+    guint64 mem_mib = ha_view_guest_mib(core->view, vm->name);
     if (!where.node) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         g_autofree char *stopped =

@@ -23,7 +23,7 @@ static gboolean goes_before(const HaReportCard *card, const HaReportCard *other)
 {
     if (card->guests != other->guests)
         return card->guests;
-    return card->guests ? fullness(card) > fullness(other) : card->speed_bytes_per_s < other->speed_bytes_per_s;
+    return card->guests ? fullness(card) > fullness(other) : card->speed_bytes_per_s > other->speed_bytes_per_s;
 }
 
 const HaReportCard *ha_bottleneck_uplink(const HaReport *report)
@@ -65,15 +65,36 @@ static guint64 disk_traffic(const HaView *view, const HaReport *report, const ch
     return sum;
 }
 
-/* Fair queueing lets a probe overtake the guests' requests, so a full card need not show as latency. */
-static gboolean card_is_full(const HaView *view, const HaReport *report)
+/* An earlier hactld does not say which pools a card leads to. */
+static gboolean leads_to_disks(const HaView *view, const HaReportCard *card, const HaReportVm *vm)
 {
-    for (guint i = 0; i < report->cards->len; i++) {
-        const HaReportCard *card = report->cards->pdata[i];
-        if (card->addressed && fullness(card) >= HA_BOTTLENECK_FULL &&
-            disk_traffic(view, report, NULL) > traffic_of(card) / 2)
+    const HaNeeds *needs = needs_of(view, vm);
+    for (guint i = 0; needs && i < card->pools->len; i++)
+        if (ha_strings_find(needs->disk_pools, card->pools->pdata[i]))
             return TRUE;
+    return !card->pools->len;
+}
+
+static gboolean is_full_of_disks(const HaView *view, const HaReport *report, const HaReportCard *card)
+{
+    guint64 sum = 0;
+    if (!card->addressed || fullness(card) < HA_BOTTLENECK_FULL)
+        return FALSE;
+    for (guint i = 0; i < report->vms->len; i++) {
+        const HaReportVm *vm = report->vms->pdata[i];
+        sum += leads_to_disks(view, card, vm) ? vm->disk_bytes_per_s : 0;
     }
+    return sum > traffic_of(card) / 2;
+}
+
+/* Fair queueing lets a probe overtake the guests' requests, so a full card need not show as latency.
+ * @vm: nullable; only a card that leads to its disks. */
+static gboolean card_is_full(const HaView *view, const HaReport *report, const HaReportVm *vm)
+{
+    for (guint i = 0; i < report->cards->len; i++)
+        if (is_full_of_disks(view, report, report->cards->pdata[i]) &&
+            (!vm || leads_to_disks(view, report->cards->pdata[i], vm)))
+            return TRUE;
     return FALSE;
 }
 
@@ -116,7 +137,7 @@ static guint32 all_guests_wait_us(const HaView *view, const char *key)
         if (wait_us < WAITING_US)
             return 0;
         least_us = MIN(least_us, wait_us);
-        any_clear |= probe_us && probe_us < QUEUED_US && !card_is_full(view, report);
+        any_clear |= probe_us && probe_us < QUEUED_US && !card_is_full(view, report, NULL);
         n++;
     }
     return n > 1 && any_clear ? least_us : 0;
@@ -159,7 +180,7 @@ static gboolean is_quick_somewhere(const HaView *view, const char *key)
 HaBottleneck ha_bottleneck_disk(const HaView *view, const HaReport *report, const HaReportVm *vm)
 {
     const HaNeeds *needs = vm ? needs_of(view, vm) : NULL;
-    gboolean full = card_is_full(view, report), has_way_out = TRUE;
+    gboolean full = card_is_full(view, report, vm), has_way_out = TRUE;
     HaBottleneck found = HA_BOTTLENECK_NONE;
     for (guint i = 0; view->config && i < report->storage->len; i++) {
         const HaReportStorage *storage = report->storage->pdata[i];

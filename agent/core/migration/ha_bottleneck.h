@@ -6,7 +6,7 @@
 
 #define HA_BOTTLENECK_FULL 0.9 /* of a link's speed */
 
-/** ha_bottleneck_uplink - the busiest card that carries guests; without guests, the slowest one under a bridge.
+/** ha_bottleneck_uplink - the busiest card that carries guests; without guests, the fastest one under a bridge.
  * Returns: borrowed; NULL: none is known. */
 const HaReportCard *ha_bottleneck_uplink(const HaReport *report);
 /** ha_bottleneck_on_uplink - may the traffic of @vm pass @card? */

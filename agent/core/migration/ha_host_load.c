@@ -12,6 +12,8 @@
 #define REMEMBER_MS (6 * G_GINT64_CONSTANT(3600000))
 #define LEVEL_MS 30000
 #define SLOW_KEPT_MS 60000
+#define MARGIN_PARTS 16.0
+#define MARGIN_MIB 2048.0
 #define STALL_PERMILLE 50U
 #define TIGHT_PARTS 10U /* with more than a tenth available, stalls come from a control group's own limit */
 
@@ -23,6 +25,11 @@ const HaHostLoad *ha_host_load_get(const HaView *view, const char *node)
 gboolean ha_host_load_exhausted(const HaHostLoad *host, HaResource resource)
 {
     return host->full_ms[resource] >= LASTING_MS;
+}
+
+double ha_host_load_margin_mib(const HaReport *report)
+{
+    return MIN((double)report->mem_total_bytes / HA_MIB / MARGIN_PARTS, MARGIN_MIB);
 }
 
 gboolean ha_host_load_settled(const HaHostLoad *host)

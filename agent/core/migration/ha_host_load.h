@@ -54,6 +54,8 @@ gboolean ha_host_load_exhausted(const HaHostLoad *host, HaResource resource);
 gboolean ha_host_load_waits_for_server(const HaHostLoad *host);
 /** ha_host_load_fills_path - does it still get about the rate at which its own path was found to be the bottleneck? */
 gboolean ha_host_load_fills_path(const HaHostLoad *host);
+/** ha_host_load_margin_mib - the memory that is to stay available: a sixteenth, and at most 2 GiB. */
+double ha_host_load_margin_mib(const HaReport *report);
 /** ha_host_load_settled - has the host had its present VMs long enough for the figures to show it? */
 gboolean ha_host_load_settled(const HaHostLoad *host);
 

@@ -126,6 +126,7 @@ static const HaField card_fields[] = {
     {HA_AT(HaReportCard, addressed), HA_FIELD_YES_NO},
     {HA_AT(HaReportCard, migrations), HA_FIELD_YES_NO},
     {HA_AT(HaReportCard, bridges), HA_FIELD_LABEL, .list = HA_REPORT_BRIDGES_MAX},
+    {HA_AT(HaReportCard, pools), HA_FIELD_KEY, .list = HA_REPORT_CARD_POOLS_MAX},
     {NULL},
 };
 const HaRecord ha_report_card_record = {card_fields, sizeof(HaReportCard), (GDestroyNotify)ha_report_card_free};

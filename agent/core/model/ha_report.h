@@ -144,15 +144,18 @@ typedef struct {
 
 #define HA_REPORT_CARDS_MAX 32u
 #define HA_REPORT_BRIDGES_MAX 1024u
+#define HA_REPORT_CARD_POOLS_MAX 64u
 
-/* A network card or bond whose speed is known. */
+/* A network card or bond whose speed is known. A bond that keeps each connection on one member has the figures of its
+ * busiest member. */
 typedef struct {
     char *name; /* first: sorted by it */
     guint64 speed_bytes_per_s, in_bytes_per_s, out_bytes_per_s;
     gboolean guests;     /* a running VM is attached to it */
-    gboolean addressed;  /* the host has an address on it, so it may lead to storage */
+    gboolean addressed;  /* it leads to storage; from an earlier hactld: the host has an address on it */
     gboolean migrations; /* migrations take it, or may */
     GPtrArray *bridges;  /* char*: those whose uplink it is */
+    GPtrArray *pools;    /* char*: the keys of the storage that it leads to; none from an earlier hactld */
 } HaReportCard;
 
 /* What watches the host's hardware, and whether it can (docs/health.md). */

@@ -34,6 +34,12 @@ char *ha_resource_amount(HaResource resource, double amount)
     return g_strdup_printf("%.*f %s", resources[resource].decimals, MAX(amount, 0), resources[resource].unit);
 }
 
+/* VMs wait for each other before all cores are busy, and a higher demand cannot be measured. */
+double ha_resource_full(HaResource resource)
+{
+    return resource == HA_RESOURCE_CPU ? 0.9 : 0.97;
+}
+
 /* While less than @span_s has been observed, this is the plain mean. */
 static float follow(const HaTrend *trend, double average, double value, double seconds, double span_s)
 {

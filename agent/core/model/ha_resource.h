@@ -24,6 +24,9 @@ const char *ha_resource_name(HaResource resource);
 /** ha_resource_amount - Returns: (transfer full) "12.5 MiB/s". */
 char *ha_resource_amount(HaResource resource, double amount);
 
+/** ha_resource_full - the share of its CPU or memory from which on a whole cluster is too small for its VMs. */
+double ha_resource_full(HaResource resource);
+
 /* Moving averages of one figure; zeroed at first. Far smaller than an HaForecast, because each VM has four. */
 typedef struct {
     float recent;   /* over about a minute */

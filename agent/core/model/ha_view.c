@@ -330,6 +330,16 @@ guint64 ha_view_vm_mem_mib(const HaView *view, const char *vm)
     return ha_view_mem_there_mib(view, ha_config_find_vm(view->config, vm), &where);
 }
 
+guint64 ha_view_huge_pages_mib(const HaView *view, const HaConfigVm *vm)
+{
+    return has_own_pages(view, vm) ? needs_of(view, vm)->mem_mib : 0;
+}
+
+guint64 ha_view_guest_mib(const HaView *view, const char *vm)
+{
+    return ha_view_vm_mem_mib(view, vm) + ha_view_huge_pages_mib(view, ha_config_find_vm(view->config, vm));
+}
+
 static guint64 capacity_mib(const HaView *view, const char *node)
 {
     const HaConfigNode *known = ha_config_find_node(view->config, node);

@@ -101,6 +101,10 @@ gboolean ha_view_is_on(const HaView *view, const HaConfigVm *vm, const char *nod
 guint64 ha_view_vm_mem_mib(const HaView *view, const char *vm);
 /** ha_view_mem_there_mib - the same for who knows where it is. @vm: nullable. */
 guint64 ha_view_mem_there_mib(const HaView *view, const HaConfigVm *vm, const HaWhere *where);
+/** ha_view_huge_pages_mib - the memory of a VM on huge pages; 0 for any other. @vm: nullable. */
+guint64 ha_view_huge_pages_mib(const HaView *view, const HaConfigVm *vm);
+/** ha_view_guest_mib - the guest's memory, of either kind: what a migration has to send. */
+guint64 ha_view_guest_mib(const HaView *view, const char *vm);
 
 /** ha_view_recovering - is some VM about to be started by Pacemaker, perhaps anywhere? A standby that meets it half-way
  * stops it again. The view has a config. */

@@ -67,13 +67,15 @@ static HaSolution *solve(const HaProblem *problem, guint32 target_permille, cons
 }
 
 /* What the search found, for the decision. */
-static HaBalanceVerdict judge(const HaProblem *problem, const HaBalanceLevel *level, HaBalanceDecision *decision)
+static HaBalanceVerdict judge(const HaProblem *problem, const HaBalanceLevel *level, const HaScarcityTrend *trend,
+    HaBalanceDecision *decision)
 {
-    HaRelieveTerms terms = {.worth_permille = level->worth_permille, .moves_max = level->moves_max};
+    HaRelieveTerms terms = {.worth_permille = level->worth_permille, .moves_max = level->moves_max, .trend = *trend};
     HaRelief relief = ha_relieve(problem, &terms);
     decision->solution = relief.solution;
     decision->gain_core_s = relief.gain_core_s;
     decision->cost_core_s = relief.cost_core_s;
+    decision->scarce = relief.scarce;
     if (!relief.solution->moves->len)
         return relief.gain_core_s ? HA_BALANCE_NOT_WORTH : HA_BALANCE_NO_WAY;
     decision->shortage = relief.shortage;
@@ -102,13 +104,14 @@ HaBalanceDecision ha_balance_decide(
     const HaBalanceLevel *level = ha_balance_level(level_number);
     HaBalanceDecision decision = {.before = ha_problem_load(problem), .shortage = ha_relieve_worst(problem)};
     decision.after = decision.before;
+    ha_scarcity_learn(&state->trend, problem, now_s);
     if (decision.shortage.lost_core_s * 1000 <= ha_contention_cost(1024) * level->worth_permille) {
         state->since_s = 0;
         decision.shortage = (HaShortage){0};
         decision.verdict =
             above(&decision.before, level->trigger_permille) ? HA_BALANCE_NOT_BUSY : HA_BALANCE_LEVEL_ENOUGH;
     } else if (!must_wait(&decision, level, quiet, &state->since_s, now_s)) {
-        decision.verdict = judge(problem, level, &decision);
+        decision.verdict = judge(problem, level, &state->trend, &decision);
     }
     return decision;
 }
@@ -287,6 +290,8 @@ char *ha_balance_sentence(const HaBalanceDecision *decision, guint level_number,
     case HA_BALANCE_QUIET:
         return g_strdup_printf("%s: %s, but balancing is suspended during quiet hours", before, lost);
     case HA_BALANCE_NO_WAY:
+        if (decision->scarce)
+            return g_strdup_printf("%s: the whole cluster is nearly full, and no migration would clearly help", before);
         return g_strdup_printf("%s: no VM that may be migrated fits on a host where it would improve the balance", before);
     case HA_BALANCE_NOT_WORTH:
         return g_strdup_printf("%s: %s, but the best migration would cost %" G_GUINT64_FORMAT " core-seconds and gain "

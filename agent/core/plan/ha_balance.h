@@ -37,6 +37,7 @@ const HaBalanceLevel *ha_balance_level(guint level);
 typedef struct {
     gint64 since_s; /* work is in danger since; 0: it is not */
     gint64 uneven_s; /* likewise: the memory is uneven */
+    HaScarcityTrend trend;
 } HaBalanceState;
 
 typedef enum {
@@ -54,6 +55,7 @@ typedef struct {
     HaBalanceVerdict verdict;
     HaSolution *solution; /* nullable; of at most moves_max moves when MOVES */
     gboolean evens_memory; /* then before and after are of the allocated memory, not of the CPU */
+    gboolean scarce;       /* as in HaRelief */
     HaSolveLoad before, after;
     HaShortage shortage; /* that the first move relieves, or else the worst */
     guint64 gain_core_s; /* of the work that may be lost in the next half hour, what the moves save */

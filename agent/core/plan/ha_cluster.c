@@ -8,6 +8,7 @@
 #include "agent/core/plan/ha_apart.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_promises.h"
+#include "agent/core/plan/ha_seats.h"
 #include "agent/core/model/ha_load.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
@@ -21,6 +22,7 @@ typedef struct {
     GHashTable *sets;  /* what decides where a VM may run, as text -> set + 1 */
     GHashTable *apart; /* group -> number + 1 */
     GHashTable *awaited; /* awaited_key: a VM of that anti-affinity rule is about to run on that node */
+    HaSeats *seats;
     HaClusterLoad load;
     HaForecastCommon common;
     const HaLimits *limits;
@@ -103,9 +105,10 @@ static const HaPolicy *policy_of(Builder *builder, const HaConfigVm *vm)
 /* Pages that are written while it is sent are sent again. */
 static guint64 cost_of(Builder *builder, const HaConfigVm *known, const HaReportVm *report, const HaSolveVm *vm)
 {
-    double passes =
-        ha_plan_passes(builder->limits, policy_of(builder, known), report, vm->mem_mib, builder->bandwidth[vm->node]);
-    return vm->mem_mib * (guint64)(passes * PASS_PARTS) / PASS_PARTS;
+    guint64 pages_mib = ha_view_huge_pages_mib(builder->cluster->view, known), mib = vm->mem_mib + pages_mib;
+    double passes = ha_plan_passes(builder->limits, policy_of(builder, known), report,
+        ha_plan_touched_bytes(report, mib, pages_mib > 0), builder->bandwidth[vm->node]);
+    return mib * (guint64)(passes * PASS_PARTS) / PASS_PARTS;
 }
 
 /* ---- where a VM may run ---- */
@@ -182,6 +185,25 @@ static gboolean is_awaited(const Builder *builder, const HaConfigVm *vm, const c
     return FALSE;
 }
 
+static void find_seats(Builder *builder)
+{
+    const HaView *view = builder->cluster->view;
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
+        if (ha_seats_matter(needs))
+            ha_seats_put(builder->seats, vm->name, needs, ha_promises_expected_on(view, vm, ha_view_where(view, vm->name)));
+    }
+}
+
+/* @node: it reports. */
+static gboolean has_seat(const Builder *builder, const HaConfigVm *vm, const char *node)
+{
+    g_autofree char *port = ha_seats_port(builder->seats, vm->name, node);
+    g_autofree char *pages = ha_seats_pages(builder->seats, vm->name, ha_view_report(builder->cluster->view, node));
+    return !port && !pages;
+}
+
 /* @confined: only the hosts of its site. */
 static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *needs, gboolean confined)
 {
@@ -197,6 +219,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     add_strings(key, needs->mtus);
     add_strings(key, needs->growing);
     add_bars(key, view, vm);
+    g_string_append_printf(key, "%s\t", ha_seats_matter(needs) ? vm->name : "");
     const char *cpu = ha_place_cpu(view, vm->name);
     const char *here = ha_view_where(view, vm->name).node;
     g_string_append_printf(
@@ -216,7 +239,8 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
         if (ha_rules_wants(view->config, vm, name) && /* a soft wish for certain nodes is kept too: no plan of ours breaks it */
             (confined ? ha_site_same(view->config, here, name) : keeps_site(view->config, vm, here, name)) &&
             !(stays_preferred && ha_failback_is_away(view->config, vm, name)) &&
-            !is_awaited(builder, vm, name) && ha_place_allows(view, vm->name, name))
+            !is_awaited(builder, vm, name) && ha_place_allows(view, vm->name, name) &&
+            has_seat(builder, vm, name))
             ha_problem_allow(builder->cluster->problem, set, node);
     }
     g_hash_table_insert(builder->sets, g_strdup(key->str), GUINT_TO_POINTER(set + 1));
@@ -260,6 +284,8 @@ static void add_vm(Builder *builder, const HaConfigVm *known)
     vm->vcpus = where.report ? where.report->vcpus : known->vcpus;
     vm->load = load_of(builder, known->name, vm->vcpus, &vm->variance);
     vm->cost = cost_of(builder, known, where.report, vm);
+    const HaGroup *group = ha_config_group_of(view->config, known);
+    vm->tier = group ? group->tier : HA_TIER_DEFAULT;
     vm->apart = apart_for(builder, known);
     ha_apart_fill(cluster->problem, view->config, known, HA_RULE_SOFT, vm);
     vm->fixed = known->pin || !needs || (is_forecast(builder) && vm->variance <= 0) ||
@@ -306,6 +332,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
     Builder builder = {.cluster = cluster,
         .load = load,
         .limits = limits,
+        .seats = ha_seats_new(),
         .bandwidth = g_new0(guint64, view->config->nodes->len + 1),
         .policies = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)ha_policy_free),
         .sets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
@@ -322,6 +349,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
     for (guint32 node = 0; node < config->nodes->len; node++)
         builder.bandwidth[node] = ha_plan_bandwidth(view, limits, ha_cluster_node(cluster, node));
     find_awaited(&builder);
+    find_seats(&builder);
     for (guint i = 0; i < config->vms->len; i++)
         add_vm(&builder, config->vms->pdata[i]);
     cluster->problem->n_vms = cluster->vms->len;
@@ -334,6 +362,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
     g_hash_table_unref(builder.apart);
     g_hash_table_unref(builder.awaited);
     g_hash_table_unref(builder.policies);
+    ha_seats_free(builder.seats);
     g_free(builder.bandwidth);
     return cluster;
 }

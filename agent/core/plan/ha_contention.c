@@ -5,6 +5,8 @@
 
 #define CORE_S_PER_GIB 20U /* 10 s to send it, a core busy at each end */
 #define MICRO 1000000.0
+/* Of the capacity, on a host so small that its margin is not capped (ha_host_load.h). */
+#define MARGIN_SHARE (1.0 / 15)
 
 static const struct {
     double weight; /* a host that swaps loses far more work than the share of memory that it lacks */
@@ -20,7 +22,8 @@ static const struct {
 /* Of a VM, or the sum of a node. */
 typedef struct {
     HaExpected of[HA_RESOURCES];
-    double growth_mib; /* memory that guests have and do not use yet */
+    double growth_mib;   /* memory that guests have and do not use yet */
+    double returned_mib; /* the part of it that they have used before, and returned */
 } Demand;
 
 typedef struct {
@@ -58,9 +61,16 @@ guint32 ha_contention_at(const HaContention *contention, guint32 vm)
     return contention->at[vm];
 }
 
+static HaSolveCard card_on(const HaSolveVm *vm, guint32 node)
+{
+    return vm->cards ? (HaSolveCard)vm->cards[node] : HA_SOLVE_UPLINK;
+}
+
 static HaExpected use_on(const HaSolveVm *vm, guint32 node, HaResource resource)
 {
     const HaSolveUse *use = &vm->use[resource];
+    if (resource >= HA_RESOURCE_NET_IN && node != vm->node && card_on(vm, node) != HA_SOLVE_UPLINK)
+        return (HaExpected){0, 0};
     if (resource != HA_RESOURCE_CPU)
         return (HaExpected){use->load + (node == vm->node ? 0 : use->extra), use->variance};
     double load = (double)vm->load / MICRO;
@@ -79,7 +89,18 @@ static Demand demand_with(const HaContention *contention, guint32 node, guint32 
         if (resource == HA_RESOURCE_MEMORY)
             demand.growth_mib += sign * MAX((double)it->mem_mib - use.load, 0);
     }
+    demand.returned_mib += sign * (double)it->use[HA_RESOURCE_MEMORY].returned;
     return demand;
+}
+
+/* The margin of a large host is a tiny share of its memory, but to use it up is as dangerous as on a small one.
+ * Returns: the share of the capacity that the host is taken to lack for that, in addition. */
+static double margin_lost(const HaSolveSupply *supply, double room)
+{
+    double margin = supply->margin;
+    if (margin <= 0 || room >= 0)
+        return 0;
+    return MIN(-room / margin, 1) * MAX(MARGIN_SHARE - margin / (double)supply->capacity, 0);
 }
 
 static double lost_of(const HaContention *contention, guint32 node, const Demand *demand, HaResource resource)
@@ -89,8 +110,8 @@ static double lost_of(const HaContention *contention, guint32 node, const Demand
         return 0;
     double fades = charges[resource].doubt * sqrt(MAX(demand->of[resource].variance, 0) / 2);
     double excess = (fades > 0 ? fades / 2 * exp(-fabs(room) / fades) : 0) + MAX(-room, 0);
-    double cores = resource == HA_RESOURCE_CPU ? excess : excess / capacity * contention->cores;
-    return cores * charges[resource].weight * HA_CONTENTION_HORIZON_S;
+    excess += capacity * margin_lost(&contention->problem->nodes[node].supply[resource], room);
+    return ha_contention_worth(contention, resource, excess, capacity);
 }
 
 static void count(HaContention *contention, guint32 vm, guint32 node, int sign)
@@ -195,6 +216,12 @@ HaLostWork ha_contention_added(const HaContention *contention, guint32 vm, guint
     return work;
 }
 
+double ha_contention_worth(const HaContention *contention, HaResource resource, double amount, double capacity)
+{
+    double cores = resource == HA_RESOURCE_CPU ? amount : amount / capacity * contention->cores;
+    return cores * charges[resource].weight * HA_CONTENTION_HORIZON_S;
+}
+
 guint64 ha_contention_cost(guint64 mib)
 {
     return mib * CORE_S_PER_GIB / 1024;
@@ -230,7 +257,12 @@ gboolean ha_contention_may_go(const HaContention *contention, guint32 vm, guint3
 gboolean ha_contention_overloads(const HaContention *contention, guint32 vm, guint32 to, HaResource resource)
 {
     double capacity = ha_contention_capacity(contention, to, resource);
-    double use = use_on(&contention->problem->vms[vm], to, resource).load;
+    const HaSolveVm *it = &contention->problem->vms[vm];
+    double use = use_on(it, to, resource).load;
+    if (resource >= HA_RESOURCE_NET_IN && card_on(it, to) == HA_SOLVE_OTHER_CARD_FULL)
+        return TRUE;
+    if (resource == HA_RESOURCE_MEMORY)
+        use += (double)it->use[resource].returned + contention->nodes[to].demand.returned_mib;
     return capacity > 0 && (resource == HA_RESOURCE_MEMORY || use > HA_RESOURCE_NEGLIGIBLE * capacity) &&
            ha_contention_demand(contention, to, resource) + use > capacity;
 }

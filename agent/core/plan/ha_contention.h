@@ -36,6 +36,9 @@ HaLostWork ha_contention_lost(const HaContention *contention, guint32 node);
 HaLostWork ha_contention_saved(const HaContention *contention, guint32 vm);
 HaLostWork ha_contention_added(const HaContention *contention, guint32 vm, guint32 to);
 
+/** ha_contention_worth - core-seconds that a node with @capacity of @resource loses if it lacks @amount. */
+double ha_contention_worth(const HaContention *contention, HaResource resource, double amount, double capacity);
+
 /** ha_contention_cost - core-seconds that it takes to send @mib of memory. */
 guint64 ha_contention_cost(guint64 mib);
 /** ha_contention_move_cost - the same for @vm, plus what its migration takes from guests on a shared uplink. */
@@ -43,7 +46,8 @@ double ha_contention_move_cost(const HaContention *contention, guint32 vm, guint
 
 /** ha_contention_may_go - do the hard limits and rules let @vm go to @to? */
 gboolean ha_contention_may_go(const HaContention *contention, guint32 vm, guint32 to);
-/** ha_contention_overloads - would @vm take @to beyond its capacity for @resource? A negligible use never does. */
+/** ha_contention_overloads - would @vm take @to beyond its capacity for @resource? A negligible use never does.
+ * Memory that guests have returned counts as used. */
 gboolean ha_contention_overloads(const HaContention *contention, guint32 vm, guint32 to, HaResource resource);
 
 void ha_contention_move(HaContention *contention, guint32 vm, guint32 to);

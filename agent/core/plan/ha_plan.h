@@ -22,7 +22,8 @@ typedef struct {
     HaBlock block; /* NONE when it can move */
     char *detail;  /* the sentence that explains the choice, or what blocks it */
     char *remedy;  /* nullable: what the admin can do about the block */
-    guint64 mem_mib;
+    guint64 mem_mib;        /* that it takes of the memory that VMs share */
+    guint64 huge_pages_mib; /* that it takes of the huge pages instead */
     guint32 estimate_ms;   /* what is likely */
     HaOutlook outlook;     /* the same with its range; all 0 when blocked */
     gboolean copies;       /* disks that one host alone has go along */
@@ -187,10 +188,13 @@ HaOutlook ha_plan_outlook(
 /** ha_plan_bandwidth - the best of the last moves to or from @node. Returns: bytes a second; 0: not measured. */
 guint64 ha_plan_bandwidth(const HaView *view, const HaLimits *limits, const char *node);
 
+/** ha_plan_touched_bytes - what a migration sends in its first pass. The resident size does not include huge pages.
+ * @report: nullable. */
+guint64 ha_plan_touched_bytes(const HaReportVm *report, guint64 mem_mib, gboolean huge_pages);
 /** ha_plan_passes - ha_outlook_passes of a VM whose target is not chosen yet; quick enough for every VM.
  * @policy, @report: the VM's; nullable. @bandwidth: ha_plan_bandwidth of its host. */
 double ha_plan_passes(
-    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth);
+    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 bytes, guint64 bandwidth);
 
 /** ha_plan_foresee - put that into @move, which has its target and its detail. For a move between sites the detail is
  * extended by the sites and the bandwidth that the estimate assumes, and by a warning if it is likely to miss its

@@ -11,6 +11,7 @@
 
 #define LEARNED_FROM 5u
 #define LATELY_S 3600
+#define CLEARED_MIB_PER_S 8192u /* assumed: the target clears huge pages before the first byte is sent */
 #define FORCED_OFF_S                                                                                                   \
     1800 /* Pacemaker waits for a migration after the handover too, until systemd ends the shutdown                    \
           */
@@ -32,15 +33,25 @@ static guint64 moved_bytes(const HaView *view, const HaLimits *limits, const cha
 }
 
 /* QEMU's process has what the guest ever touched, and its own memory besides: under emulation as much again. */
-static guint64 touched_bytes(const HaReportVm *report, guint64 mem_mib)
+guint64 ha_plan_touched_bytes(const HaReportVm *report, guint64 mem_mib, gboolean huge_pages)
 {
     guint64 whole = report && report->mem_bytes ? report->mem_bytes : mem_mib << 20;
-    return report && report->rss_bytes ? MIN(report->rss_bytes, whole) : whole;
+    return report && report->rss_bytes && !huge_pages ? MIN(report->rss_bytes, whole) : whole;
 }
 
+static guint64 pages_mib_of(const HaView *view, const char *vm)
+{
+    return ha_view_huge_pages_mib(view, ha_config_find_vm(view->config, vm));
+}
+
+/* A guest that returns its free pages may have taken them back since its last move. */
 static guint64 used_bytes(const HaView *view, const HaLimits *limits, const char *vm, guint64 mem_mib)
 {
-    guint64 touched = touched_bytes(ha_view_where(view, vm).report, mem_mib), moved = moved_bytes(view, limits, vm);
+    const HaConfigVm *known = ha_config_find_vm(view->config, vm);
+    const HaNeeds *needs = known && known->definition ? ha_view_needs(view, known->definition) : NULL;
+    guint64 pages_mib = pages_mib_of(view, vm);
+    guint64 touched = ha_plan_touched_bytes(ha_view_where(view, vm).report, mem_mib + pages_mib, pages_mib > 0);
+    guint64 moved = needs && needs->frees_pages ? 0 : moved_bytes(view, limits, vm);
     return moved ? MIN(moved, touched) : touched;
 }
 
@@ -70,7 +81,7 @@ static guint64 sent_ms(const HaView *view, const HaNote *note, guint64 bandwidth
     const HaTransfer *transfer = note->transfer;
     if (transfer && transfer->took_ms > transfer->setup_ms)
         return transfer->took_ms - transfer->setup_ms;
-    return (ha_view_vm_mem_mib(view, note->vm) << 20) * 1000 / MAX(bandwidth, 1);
+    return (ha_view_guest_mib(view, note->vm) << 20) * 1000 / MAX(bandwidth, 1);
 }
 
 static guint64 rest_ms(const HaView *view, const HaNote *note, guint64 bandwidth)
@@ -164,12 +175,12 @@ static Learned learn(const HaView *view, const HaLimits *limits, const char *fro
 
 /* What needs no look at moves before. @policy, @report: nullable. @bandwidth: 0: not measured. */
 static HaOutlookFacts facts_of(
-    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth)
+    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 bytes, guint64 bandwidth)
 {
     guint32 cap_mibps = policy && policy->bandwidth_mibps ? policy->bandwidth_mibps : limits->cap_mibps;
     guint32 pause_ms = policy && policy->downtime_ms ? policy->downtime_ms : limits->pause_ms;
     return (HaOutlookFacts){
-        .used_bytes = touched_bytes(report, mem_mib),
+        .used_bytes = bytes,
         .bandwidth_bytes_per_s =
             capped(capped(bandwidth ? bandwidth : limits->bandwidth_bytes_per_s, cap_mibps), limits->host_mibps),
         .written_known = report && report->written_known,
@@ -183,9 +194,9 @@ HaOutlook ha_plan_outlook(
 {
     g_autoptr(HaPolicy) policy = ha_policy_of_vm(view->config, vm, limits->instead);
     Learned learned = learn(view, limits, from, to);
-    HaOutlookFacts facts = facts_of(limits, policy, ha_view_where(view, vm).report, mem_mib, learned.bandwidth);
-    facts.used_bytes = used_bytes(view, limits, vm, mem_mib);
-    facts.prepare_ms = learned.prepare_ms;
+    HaOutlookFacts facts = facts_of(
+        limits, policy, ha_view_where(view, vm).report, used_bytes(view, limits, vm, mem_mib), learned.bandwidth);
+    facts.prepare_ms = MAX(learned.prepare_ms, (guint32)(pages_mib_of(view, vm) * 1000 / CLEARED_MIB_PER_S));
     facts.disk_bytes = limits->copies ? ha_ground_local_bytes(ha_view_report(view, from), vm) : 0;
     facts.learned = learned.n > 0;
     return ha_outlook_reckon(&facts);
@@ -199,9 +210,9 @@ guint64 ha_plan_bandwidth(const HaView *view, const HaLimits *limits, const char
 }
 
 double ha_plan_passes(
-    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth)
+    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 bytes, guint64 bandwidth)
 {
-    HaOutlookFacts facts = facts_of(limits, policy, report, mem_mib, bandwidth);
+    HaOutlookFacts facts = facts_of(limits, policy, report, bytes, bandwidth);
     return ha_outlook_passes(&facts);
 }
 
@@ -240,6 +251,7 @@ void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *mov
 {
     if (*move->from && !ha_site_same(view->config, move->from, move->to))
         say_crossing(view, limits, move);
+    move->huge_pages_mib = pages_mib_of(view, move->vm);
     move->outlook = ha_plan_outlook(view, limits, move->vm, move->from, move->to, move->mem_mib);
     move->estimate_ms = move->outlook.likely_ms;
     if (move->mode == HA_MOVE_LIVE && move->detail)

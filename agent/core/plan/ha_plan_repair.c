@@ -170,7 +170,9 @@ static guint64 cost_mib(const HaConfig *config, const HaPlan *plan)
 
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
-        sum += g_strcmp0(ha_config_find_vm(config, move->vm)->home, move->to) == 0 ? 0 : move->mem_mib;
+        sum += g_strcmp0(ha_config_find_vm(config, move->vm)->home, move->to) == 0
+                   ? 0
+                   : move->mem_mib + move->huge_pages_mib;
     }
     return sum;
 }

@@ -5,6 +5,11 @@
 
 #include "agent/core/model/ha_rules.h"
 
+static guint64 size_mib(const HaPlanMove *move)
+{
+    return move->mem_mib + move->huge_pages_mib;
+}
+
 const char *ha_plan_bound(const HaView *view, const char *vm)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
@@ -21,8 +26,8 @@ static gint by_execution(gconstpointer a, gconstpointer b)
         return bx ? 1 : -1;
     if (!bx && x->mode != y->mode)
         return x->mode == HA_MOVE_RESTART ? 1 : -1;
-    if (!bx && x->mem_mib != y->mem_mib)
-        return x->mem_mib < y->mem_mib ? -1 : 1;
+    if (!bx && size_mib(x) != size_mib(y))
+        return size_mib(x) < size_mib(y) ? -1 : 1;
     return strcmp(x->vm, y->vm);
 }
 
@@ -92,7 +97,7 @@ static void put(Filler *filler, HaPlanMove *move)
  * could be held up for long. @move: the largest of @n. */
 static void make_room(Filler *filler, guint n, const HaPlanMove *move)
 {
-    gboolean alike = (filler->limits->queue && move->mode == HA_MOVE_LIVE) || move->mem_mib <= 2 * MAX(filler->smallest_mib, 1);
+    gboolean alike = (filler->limits->queue && move->mode == HA_MOVE_LIVE) || size_mib(move) <= 2 * MAX(filler->smallest_mib, 1);
     gboolean stays_short = filler->may_mix && filler->wave_ms + n * busy_ms(move) <= HA_PLAN_WAVE_SHORT_MS;
     if (filler->wave && filler->in_wave + n <= filler->limits->moves_per_wave && (alike || stays_short) &&
         move->mode == filler->mode)
@@ -100,7 +105,7 @@ static void make_room(Filler *filler, guint n, const HaPlanMove *move)
     filler->wave++;
     filler->wave_ms = 0;
     filler->in_wave = 0;
-    filler->smallest_mib = move->mem_mib;
+    filler->smallest_mib = size_mib(move);
     filler->mode = move->mode;
 }
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_relieve.h"
 
+#include <string.h>
+
 #define STEPS_MAX 2000000u
 #define MOVE_SHARE 0.1 /* of a node's risk, which a precautionary move must remove */
 
@@ -10,6 +12,8 @@ typedef struct {
     HaContention *contention;
     gboolean *given_up; /* [node], nullable */
     guint64 steps;
+    HaScarcity scarcity;
+    guint32 tier; /* VMs of a lower tier, which has a higher number, stay for now */
 } State;
 
 /* Core-seconds. */
@@ -97,14 +101,20 @@ static gboolean shifts_shortage(const State *state, const Choice *choice)
     return FALSE;
 }
 
+static gboolean is_near_oom(const State *state, guint32 node, HaResource resource)
+{
+    return state->problem->nodes[node].supply[resource].margin > 0 && is_short(state, node, resource);
+}
+
 /* Without this, the risk that one bursty VM brings would drive its many small neighbors away, one by one. On a node
  * that is short already, any VM may go whose saving is not mostly lost again on the target. */
 static double least_gain(const State *state, guint32 vm, const HaLostWork *saved)
 {
     guint32 node = ha_contention_at(state->contention, vm);
-    if (is_short(state, node, saved->most))
-        return MAX(saved->sum, 0) / 2;
-    return MOVE_SHARE * ha_contention_lost(state->contention, node).of[saved->most];
+    double scarce = state->scarcity.least_core_s[saved->most];
+    if (!is_short(state, node, saved->most))
+        return MAX(MOVE_SHARE * ha_contention_lost(state->contention, node).of[saved->most], scarce);
+    return MAX(MAX(saved->sum, 0) / 2, is_near_oom(state, node, saved->most) ? 0 : scarce);
 }
 
 static void try_places(State *state, guint32 vm, Choice *best)
@@ -135,7 +145,8 @@ static Choice best_choice(State *state, guint32 node)
     Choice best = {.vm = HA_SOLVE_NONE, .net = -G_MAXDOUBLE};
     for (guint32 vm = 0; vm < state->problem->n_vms && state->steps < state->terms->steps_max; vm++) {
         const HaSolveVm *it = &state->problem->vms[vm];
-        if (it->node == node && !it->fixed && ha_contention_at(state->contention, vm) == node)
+        if (it->node == node && !it->fixed && it->tier <= state->tier &&
+            ha_contention_at(state->contention, vm) == node)
             try_places(state, vm, &best);
     }
     return best;
@@ -152,6 +163,18 @@ static void make(State *state, const Choice *choice, HaRelief *relief)
     ha_contention_move(state->contention, move.vm, move.to);
 }
 
+/* Admits the VMs of the next tier, and gives every node another turn. Returns: FALSE if all are admitted already. */
+static gboolean admit_tier(State *state)
+{
+    guint32 next = G_MAXUINT32;
+    for (guint32 vm = 0; vm < state->problem->n_vms; vm++)
+        if (state->problem->vms[vm].tier > state->tier)
+            next = MIN(next, state->problem->vms[vm].tier);
+    state->tier = next;
+    memset(state->given_up, 0, state->problem->n_nodes * sizeof *state->given_up);
+    return next != G_MAXUINT32;
+}
+
 static void search(State *state, HaRelief *relief)
 {
     Choice refused = {.net = -G_MAXDOUBLE};
@@ -159,8 +182,11 @@ static void search(State *state, HaRelief *relief)
     GArray *moves = relief->solution->moves;
     while (moves->len < state->terms->moves_max && state->steps < state->terms->steps_max) {
         guint32 node = worst_node(state);
-        if (node == HA_SOLVE_NONE || ha_contention_lost(state->contention, node).sum <= least)
+        if (node == HA_SOLVE_NONE || ha_contention_lost(state->contention, node).sum <= least) {
+            if (admit_tier(state))
+                continue;
             break;
+        }
         Choice choice = best_choice(state, node);
         if (choice.net > 0) {
             make(state, &choice, relief);
@@ -182,9 +208,12 @@ HaRelief ha_relieve(const HaProblem *problem, const HaRelieveTerms *terms)
     bounded.steps_max = terms->steps_max ? terms->steps_max : STEPS_MAX;
     g_autoptr(HaContention) contention = ha_contention_new(problem);
     g_autofree gboolean *given_up = g_new0(gboolean, problem->n_nodes + 1);
-    State state = {problem, &bounded, contention, given_up, 0};
+    State state = {problem, &bounded, contention, given_up, 0, ha_scarcity_of(problem, contention, &terms->trend)};
+    state.tier = state.scarcity.is_short ? 0 : G_MAXUINT32;
     HaRelief relief = {.solution = g_new0(HaSolution, 1)};
     relief.solution->moves = g_array_new(FALSE, FALSE, sizeof(HaSolveMove));
+    relief.scarce =
+        state.scarcity.least_core_s[HA_RESOURCE_CPU] > 0 || state.scarcity.least_core_s[HA_RESOURCE_MEMORY] > 0;
     search(&state, &relief);
     relief.solution->reached = relief.solution->moves->len > 0;
     relief.solution->steps = state.steps;

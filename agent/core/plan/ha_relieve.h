@@ -5,12 +5,13 @@
 #ifndef HA_RELIEVE_H
 #define HA_RELIEVE_H
 
-#include "agent/core/plan/ha_contention.h"
+#include "agent/core/plan/ha_scarcity.h"
 
 typedef struct {
     guint32 worth_permille; /* a move must save so many times what it costs */
     guint32 moves_max;
     guint64 steps_max; /* places looked at; 0: a default that takes some 20 ms */
+    HaScarcityTrend trend;
 } HaRelieveTerms;
 
 /* The node that may lose most work, and the resource that it lacks most. */
@@ -26,6 +27,7 @@ typedef struct {
     guint64 gain_core_s;  /* work saved by the moves; by the best that was not worth it, when there are none */
     guint64 cost_core_s;  /* spent on sending memory, the same */
     HaShortage shortage;  /* that the first move relieves */
+    gboolean scarce;      /* the cluster is nearly full, so small gains do not count */
 } HaRelief;
 
 /** ha_relieve_worst - a pass over all VMs. */
@@ -34,6 +36,7 @@ HaShortage ha_relieve_worst(const HaProblem *problem);
 /**
  * ha_relieve - take VMs off the nodes that would leave most undone, each to where it harms least, as long as it is
  * worth it. Every move lessens what all nodes together leave undone, so with constant load the rounds come to an end.
+ * In a cluster that is short as a whole, the higher tiers get the room first (ha_scarcity.h).
  * Nodes that do not take VMs, or are to be emptied, are left alone. Pure; the same problem gives the same moves.
  */
 HaRelief ha_relieve(const HaProblem *problem, const HaRelieveTerms *terms);

@@ -22,13 +22,18 @@ typedef struct {
     float capacity;   /* 0: unknown, and never short */
     float fixed;      /* used by what is not among the VMs; negative where VMs share memory */
     gboolean assumed; /* the capacity is a guess: it keeps VMs from coming, but is no reason for any to leave */
+    float margin;     /* of memory: what lies between the capacity and the kernel's OOM killer */
 } HaSolveSupply;
 
 /* What a VM uses of it. */
 typedef struct {
     float load, variance; /* what its node gets back when it leaves */
     float extra;          /* what it would use besides on another node, such as memory that is swapped out here */
+    float returned;       /* of memory: what the guest has returned to its host, and may take back at any time */
 } HaSolveUse;
+
+/* The card that a VM's traffic would take on a node. Only one of a node's cards is its supply. */
+typedef enum { HA_SOLVE_UPLINK, HA_SOLVE_OTHER_CARD, HA_SOLVE_OTHER_CARD_FULL } HaSolveCard;
 
 typedef struct {
     guint64 mem_mib;       /* for VMs, the reserve taken off: a hard limit */
@@ -56,7 +61,9 @@ typedef struct {
     const guint32 *joins, *avoids;
     guint64 cost;   /* of moving it: MiB that have to be sent, repeats of dirtied pages included: mem_mib or more */
     gboolean fixed; /* may not be moved */
+    guint32 tier;   /* of its group; the lower number comes first */
     HaSolveUse use[HA_RESOURCES];
+    const guint32 *cards; /* [node] HaSolveCard; NULL: the uplink everywhere */
 } HaSolveVm;
 
 typedef struct {
@@ -66,7 +73,7 @@ typedef struct {
     guint n_apart; /* numbers 0..n_apart-1 are in use */
     guint n_sets, words;
     guint64 *sets; /* bit sets of nodes, a set every `words` words */
-    GPtrArray *lists; /* what the VMs' joins and avoids point into */
+    GPtrArray *lists; /* what the VMs' joins, avoids and cards point into */
 } HaProblem;
 
 /* Anti-affinity. @counts: [number * stride], the VMs on one node. */
@@ -96,7 +103,7 @@ HaProblem *ha_problem_new(guint n_nodes, guint n_vms);
 void ha_problem_free(HaProblem *problem);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaProblem, ha_problem_free)
 
-/** ha_problem_keep_numbers - a list for joins or avoids. @numbers: guint32. Returns: borrowed; NULL if it is empty. */
+/** ha_problem_keep_numbers - a list for joins, avoids or cards. @numbers: guint32. Returns: borrowed; NULL if it is empty. */
 const guint32 *ha_problem_keep_numbers(HaProblem *problem, GArray *numbers);
 
 /** ha_problem_add_set - an empty set of nodes. Returns: its number. */

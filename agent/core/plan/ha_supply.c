@@ -4,8 +4,6 @@
 #include "agent/core/migration/ha_bottleneck.h"
 #include "agent/core/migration/ha_host_load.h"
 
-#define MARGIN_PARTS 16.0 /* of a host's memory stays available, up to MARGIN_MIB */
-#define MARGIN_MIB 2048.0
 #define STALL_SHORTAGE 0.1 /* of its memory: what a host that stalls all the time is taken to lack */
 #define HELD_BACK 1.25     /* demand over capacity, taken for a full link: the excess cannot be measured */
 
@@ -48,7 +46,7 @@ static HaSupply supply_of(const Host *host, HaResource resource)
     HaSupply supply = {.used = used_by_vms(host, resource), .exhausted = ha_host_load_exhausted(host->load, resource)};
     if (resource == HA_RESOURCE_MEMORY) {
         supply.known = host->report->mem_available_bytes || supply.used > 0;
-        supply.capacity = total - MIN(total / MARGIN_PARTS, MARGIN_MIB);
+        supply.capacity = total - ha_host_load_margin_mib(host->report);
         other = host->load->other_mib.lasting;
     } else if (resource == HA_RESOURCE_DISK) {
         supply.known = host->load->disk_peak.value > 0;
@@ -75,6 +73,13 @@ static HaSolveVm *planned(HaCluster *cluster, guint32 node, const HaReportVm *vm
                                                                                  : NULL;
 }
 
+static gboolean frees_pages(const HaCluster *cluster, const HaSolveVm *vm)
+{
+    const HaConfigVm *known = cluster->vms->pdata[vm - cluster->problem->vms];
+    const HaNeeds *needs = known->definition ? ha_view_needs(cluster->view, known->definition) : NULL;
+    return needs && needs->frees_pages;
+}
+
 static void fill_memory(HaCluster *cluster, guint32 node, const Host *host)
 {
     HaSupply supply = supply_of(host, HA_RESOURCE_MEMORY);
@@ -89,12 +94,14 @@ static void fill_memory(HaCluster *cluster, guint32 node, const Host *host)
         const HaTrend *trend = &ha_load_trends(host->view->load, reported->name)[HA_RESOURCE_MEMORY];
         HaExpected use = ha_trend_expect(trend, HA_RESOURCE_MEMORY);
         double absent = MAX((double)vm->mem_mib - use.load, 0); /* any of it may be in the host's swap space */
-        vm->use[HA_RESOURCE_MEMORY] =
-            (HaSolveUse){(float)use.load, (float)use.variance, (float)(use.load > 0 ? MIN(absent, swapped) : absent)};
+        double extra = use.load > 0 ? MIN(absent, swapped) : absent;
+        vm->use[HA_RESOURCE_MEMORY] = (HaSolveUse){
+            (float)use.load, (float)use.variance, (float)extra, frees_pages(cluster, vm) ? (float)(absent - extra) : 0};
         fixed -= use.load;
     }
-    cluster->problem->nodes[node].supply[HA_RESOURCE_MEMORY] =
-        (HaSolveSupply){(float)supply.capacity, (float)fixed, supply.exhausted && !ha_host_load_settled(host->load)};
+    double margin = supply.known ? ha_host_load_margin_mib(host->report) : 0;
+    cluster->problem->nodes[node].supply[HA_RESOURCE_MEMORY] = (HaSolveSupply){
+        (float)supply.capacity, (float)fixed, supply.exhausted && !ha_host_load_settled(host->load), (float)margin};
 }
 
 /* Would the link gain anything worth a migration if @vm left? */
@@ -158,12 +165,57 @@ static void assume_alike(HaCluster *cluster, HaResource resource)
     }
 }
 
+static gboolean has_room_for(const HaReportCard *card, const HaSolveVm *vm)
+{
+    double speed = (double)card->speed_bytes_per_s / HA_MIB;
+    for (HaResource way = HA_RESOURCE_NET_IN; way <= HA_RESOURCE_NET_OUT; way++) {
+        double use = (double)(vm->use[way].load + vm->use[way].extra);
+        double used = (double)(way == HA_RESOURCE_NET_IN ? card->in_bytes_per_s : card->out_bytes_per_s) / HA_MIB;
+        if (use > HA_RESOURCE_NEGLIGIBLE * speed && used + use > speed)
+            return FALSE;
+    }
+    return TRUE;
+}
+
+/* A VM with several bridges has room if one of their cards has: its traffic is known only as a sum. */
+static HaSolveCard card_for(const Host *host, const HaReportVm *reported, const HaSolveVm *vm)
+{
+    HaSolveCard found = HA_SOLVE_OTHER_CARD;
+    if (!host->uplink || ha_bottleneck_on_uplink(host->view, reported, host->uplink))
+        return HA_SOLVE_UPLINK;
+    for (guint i = 0; i < host->report->cards->len; i++) {
+        const HaReportCard *card = host->report->cards->pdata[i];
+        if (!ha_bottleneck_on_uplink(host->view, reported, card))
+            continue;
+        if (has_room_for(card, vm))
+            return HA_SOLVE_OTHER_CARD;
+        found = HA_SOLVE_OTHER_CARD_FULL;
+    }
+    return found;
+}
+
+/* @hosts: [node]; zeroed where one does not report. */
+static void fill_cards(HaCluster *cluster, const Host *hosts, guint32 number)
+{
+    HaSolveVm *vm = &cluster->problem->vms[number];
+    const HaReportVm *reported =
+        hosts[vm->node].report ? ha_report_find_vm(hosts[vm->node].report, ha_cluster_vm(cluster, number)) : NULL;
+    g_autoptr(GArray) cards = g_array_new(FALSE, FALSE, sizeof(guint32));
+    for (guint32 node = 0; reported && !vm->fixed && node < cluster->problem->n_nodes; node++) {
+        guint32 card = card_for(&hosts[node], reported, vm);
+        g_array_append_val(cards, card);
+    }
+    vm->cards = ha_problem_keep_numbers(cluster->problem, cards);
+}
+
 void ha_supply_fill(HaCluster *cluster)
 {
+    g_autofree Host *hosts = g_new0(Host, cluster->problem->n_nodes + 1);
     for (guint32 node = 0; node < cluster->problem->n_nodes; node++) {
         Host host;
         if (!find_host(cluster->view, ha_cluster_node(cluster, node), &host))
             continue;
+        hosts[node] = host;
         fill_memory(cluster, node, &host);
         for (HaResource resource = HA_RESOURCE_DISK; resource < HA_RESOURCES; resource++)
             fill_link(cluster, node, &host, resource);
@@ -171,4 +223,6 @@ void ha_supply_fill(HaCluster *cluster)
     }
     for (HaResource resource = HA_RESOURCE_DISK; resource < HA_RESOURCES; resource++)
         assume_alike(cluster, resource);
+    for (guint32 vm = 0; vm < cluster->problem->n_vms; vm++)
+        fill_cards(cluster, hosts, vm);
 }

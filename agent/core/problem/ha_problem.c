@@ -27,6 +27,10 @@ static const HaProblem cluster[] = {
     {"capacity", STATUS, 0, "a host failure would leave VMs down",
         "If a host failed, the others could not run all of its VMs. 'hactl capacity' shows which VMs and why. Add "
         "memory or a host, stop VMs, or relax the rules that restrict them."},
+    {"overloaded", STATUS | CHECK, 10, "the cluster is too small for its load",
+        "The VMs have used 90 % of all cores for five minutes, or the hosts together are out of memory. No placement "
+        "cures that, so load balancing makes only migrations that clearly help, for the higher tiers first. Stop VMs, "
+        "or add a host."},
     {"oversize", CHECK, 0, "the cluster is larger than supported",
         "The cluster has more hosts, VMs or pools than hactl was measured with. It keeps working, but failovers and "
         "drains take longer, and hactl refuses to enlarge it unless you override the limit. Move VMs to a second "

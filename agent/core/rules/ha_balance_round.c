@@ -377,7 +377,7 @@ static void look(HaCore *core, Balance *balance, GPtrArray *effects)
 void ha_balance_forget(HaCore *core)
 {
     Balance *balance = balance_of(core);
-    balance->state = (HaBalanceState){0};
+    balance->state = (HaBalanceState){.trend = balance->state.trend};
     g_clear_pointer(&balance->round, ha_plan_free);
 }
 

@@ -71,7 +71,8 @@ HaInterruption ha_move_interrupted_judge(
     if (ha_move_state(view, vm) == HA_MOVE_NONE || (vm->pin && vm->pin_mode != HA_MOVE_LIVE))
         return HA_INTERRUPTION_NO_MOVE;
     const char *target = vm->pin ? vm->pin : ha_move_target(view, vm);
-    return g_strcmp0(node, target) == 0 ? judge_on_target(view, vm, node, how) : judge_on_source(view, vm, node, how, noticed);
+    return g_strcmp0(node, target) == 0 ? judge_on_target(view, vm, node, how)
+                                        : judge_on_source(view, vm, node, how, noticed);
 }
 
 /* ---- what has happened during a move ---- */

@@ -264,3 +264,69 @@ GArray *io_flow_read(const IoFlow *flow, GError **error)
         return NULL;
     return g_steal_pointer(&counters);
 }
+
+/* ---- the servers of a pool ---- */
+
+/* @address: "HOST:PORT"; the host may be in brackets. */
+static void add_server(GStrvBuilder *servers, const char *address)
+{
+    const char *port = strrchr(address, ':');
+    g_autofree char *host = port ? g_strndup(address, (gsize)(port - address)) : g_strdup(address);
+
+    g_strv_builder_add(servers, g_strstrip(g_strdelimit(host, "[]", ' ')));
+}
+
+/* @connections: (transfer full), nullable. */
+static void add_peers(GStrvBuilder *servers, GArray *connections)
+{
+    g_autoptr(GArray) all = connections;
+
+    for (guint i = 0; all && i < all->len; i++)
+        add_server(servers, g_array_index(all, IoTcp, i).peer);
+}
+
+/* A SCSI disk lies at .../sessionN/targetT/LUN/block/sdX if it is reached by iSCSI. */
+static void add_portals(GStrvBuilder *servers, const char *lun)
+{
+    g_autoptr(GPtrArray) disks = find(lun, is_mapped_as(lun, "mpath-") ? "slaves/*" : ".");
+
+    for (guint i = 0; i < disks->len; i++) {
+        g_autoptr(GPtrArray) connections = find(disks->pdata[i], "../../../../connection*/iscsi_connection/*");
+        for (guint k = 0; k < connections->len; k++) {
+            g_autofree char *address = read_file(connections->pdata[k], "address");
+            if (address)
+                g_strv_builder_add(servers, g_strstrip(address));
+        }
+    }
+}
+
+GStrv io_flow_peers(const IoFlow *flow)
+{
+    g_autoptr(GStrvBuilder) servers = g_strv_builder_new();
+
+    if (flow->lun)
+        add_portals(servers, flow->lun);
+    if (flow->server)
+        add_server(servers, flow->server);
+    if (flow->ceph)
+        add_peers(servers, io_tcp_to_ports(CEPH_FIRST_PORT, CEPH_LAST_PORT, NULL));
+    if (flow->client)
+        add_peers(servers, io_tcp_outgoing(flow->client, NULL));
+    return g_strv_builder_end(servers);
+}
+
+GStrv io_flow_servers(const char *key)
+{
+    g_autoptr(GStrvBuilder) servers = g_strv_builder_new();
+    g_auto(IoStorageWay) way = {0};
+
+    io_storage_way(key, &way);
+    if (way.kind == IO_STORAGE_BY_PATH) {
+        g_autoptr(IoFlow) flow = io_flow_new(key);
+        flow->ceph |= g_str_has_prefix(key, "rbd:");
+        return io_flow_peers(flow);
+    }
+    for (char **address = way.addresses; address && *address; address++)
+        add_server(servers, *address);
+    return g_strv_builder_end(servers);
+}

@@ -31,3 +31,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoFlow, io_flow_free)
 
 /** io_flow_read - Returns: (transfer full) HaFlowCounter, perhaps none; NULL and @error when the kernel won't tell. */
 GArray *io_flow_read(const IoFlow *flow, GError **error);
+
+/** io_flow_peers - the servers that carry its data over IP. Returns: (transfer full) their addresses; none for local
+ * disks, Fibre Channel and SAS, or if the kernel does not tell. */
+GStrv io_flow_peers(const IoFlow *flow);
+/** io_flow_servers - the same for any pool; those of network disks may be names. @key: as for io_flow_new. */
+GStrv io_flow_servers(const char *key);

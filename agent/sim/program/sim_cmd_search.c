@@ -14,7 +14,7 @@ typedef struct {
     gint64 from, seeds;
     int hosts;
     gboolean verbose, keep_going, plain, uncounted, sites, life, rules, no_movers;
-    char *plant, *list;
+    char *plant, *list, *cluster;
     /* what --plant means */
     SimPlant planted;
     SimClass wanted;
@@ -45,6 +45,7 @@ static SimClass run_one(const Options *options, guint64 seed)
         .sites = options->sites,
         .life = options->life,
         .rules = options->rules,
+        .reference = options->cluster ? sim_reference_find(options->cluster) : NULL,
         .verbose = options->verbose,
     };
     g_autoptr(Sim) sim = sim_seed_run(seed, &how);
@@ -170,6 +171,7 @@ static void options_clear(Options *options)
 {
     g_free(options->plant);
     g_free(options->list);
+    g_free(options->cluster);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Options, options_clear)
 
@@ -192,6 +194,8 @@ int sim_cmd_search(int argc, char **argv)
             "Simulate ordinary events during drains, evacuations and balancing, and check that the work gets done", NULL},
         {"rules", 0, 0, G_OPTION_ARG_NONE, &options.rules,
             "Add named placement rules that overlap, and let admins change them", NULL},
+        {"cluster", 0, 0, G_OPTION_ARG_STRING, &options.cluster,
+            "Simulate memory, disk and network load on a reference cluster: small, large or unequal", "NAME"},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
         {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,
@@ -217,6 +221,13 @@ int sim_cmd_search(int argc, char **argv)
             SIM_HOSTS_MIN, SIM_HOSTS_MAX);
         return EX_USAGE;
     }
+    if (options.cluster && (!sim_reference_find(options.cluster) || options.sites || options.life || options.rules || options.plant)) {
+        fprintf(stderr, "hactl-sim: search: --cluster takes small, large or unequal, and cannot be combined with "
+                        "--sites, --life, --rules or --plant\n");
+        return EX_USAGE;
+    }
+    if (options.cluster)
+        options.hosts = (int)sim_reference_hosts(sim_reference_find(options.cluster));
     options.planted = sim_plant_find(options.plant, &options.wanted);
     if (options.plant && !options.planted) {
         fprintf(stderr, "hactl-sim: search: unknown bug %s; 'hactl-sim search --help' lists the bugs\n", options.plant);

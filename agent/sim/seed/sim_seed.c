@@ -14,6 +14,8 @@
 #include "agent/sim/sim_guest.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/seed/sim_life_seed.h"
+#include "agent/sim/seed/sim_load_seed.h"
+#include "agent/sim/sim_load.h"
 #include "agent/sim/sim_off.h"
 #include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_loss.h"
@@ -370,10 +372,24 @@ static Sim *run_life(guint64 seed, const SimSeedOptions *options)
     return sim;
 }
 
+/* ---- servers of real size ---- */
+
+static Sim *run_reference(guint64 seed, const SimSeedOptions *options)
+{
+    Sim *sim = sim_load_cluster(seed, options->reference);
+    sim->verbose = options->verbose;
+    sim->no_movers = options->no_movers;
+    sim_start(sim);
+    sim_load_seed_play(sim);
+    return sim;
+}
+
 /* ---- a seed ---- */
 
 Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
 {
+    if (options->reference)
+        return run_reference(seed, options);
     if (options->life)
         return run_life(seed, options);
     if (options->sites)

@@ -21,6 +21,7 @@ typedef struct {
     gboolean sites;     /* two sites of equal size and a third vote: sim_site_seed.h */
     gboolean life;      /* ordinary events, and the progress check: sim_life_seed.h */
     gboolean rules;     /* named placement rules: sim_named_seed.h */
+    const SimReference *reference; /* nullable: that cluster under load, whatever else is set: sim_load_seed.h */
     gboolean verbose;
     SimClient *client;  /* nullable */
     gboolean no_movers; /* Pacemaker carries out all migrations */

@@ -14,11 +14,13 @@
 #define HOST_MIB 16384.0
 #define LINK 100.0 /* MiB/s, of each uplink and each path to the storage */
 #define POOL "nbd://san:10809"
+#define PAGES HA_NEEDS_HUGE_PAGES "0:4096"
 #define DAY_S 86400U /* longer than anything is remembered */
 
 typedef struct {
     guint host; /* from 1 */
     double mem_mib, rss_mib, disk, net, cores;
+    gboolean frees_pages, huge_pages;
 } Vm;
 
 typedef struct {
@@ -30,6 +32,9 @@ typedef struct {
     guint stalling; /* a host that stalls on memory, however much is available */
     guint silent;   /* a host whose libvirt does not respond */
     gboolean server_slow, server_disks_slow, fair_queue, local_traffic, shared_uplink, older, even, undecided;
+    gboolean backup;     /* fills a card that leads to another pool */
+    guint slow_bridge;   /* a host whose br0 is on a slow card, beside a fast one for another bridge */
+    guint without_pages; /* a host whose huge pages are too few */
 } Case;
 
 static const char *const hosts[] = {NULL, "node1", "node2", "node3"};
@@ -110,6 +115,19 @@ static HaReport *report_of(const Case *world, guint host)
     g_ptr_array_add(uplink->bridges, g_strdup("br0"));
     if (world->fair_queue)
         add_card(report, "eth1", sum.disk)->addressed = TRUE;
+    if (world->backup) {
+        HaReportCard *card = add_card(report, "eth2", LINK);
+        card->addressed = TRUE;
+        g_ptr_array_add(card->pools, g_strdup("file:/srv/backups"));
+    }
+    if (world->slow_bridge == host) {
+        g_ptr_array_add(add_card(report, "eth3", 0)->bridges, g_strdup("br1"));
+        uplink->speed_bytes_per_s /= 10;
+        uplink->guests = FALSE;
+    }
+    HaReportStorage *pages = ha_report_storage_new(PAGES, TRUE, NULL);
+    pages->total_bytes = bytes(world->without_pages == host ? 1024 : 8192);
+    g_ptr_array_insert(report->storage, 0, pages);
     return report;
 }
 
@@ -118,7 +136,12 @@ static HaView *view_of(const Case *world)
     HaView *view = fixture_new(HOSTS);
     for (guint i = 0; world->vms[i].host; i++) {
         fixture_add(view, names[i], hosts[world->vms[i].host], (guint64)world->vms[i].mem_mib);
-        g_ptr_array_add(fixture_needs(view, names[i])->disk_pools, g_strdup(POOL));
+        HaNeeds *needs = fixture_needs(view, names[i]);
+        g_ptr_array_add(needs->disk_pools, g_strdup(POOL));
+        needs->frees_pages = world->vms[i].frees_pages;
+        needs->huge_pages = world->vms[i].huge_pages;
+        if (needs->huge_pages)
+            g_ptr_array_add(needs->storage, g_strdup(PAGES));
     }
     return view;
 }
@@ -206,6 +229,18 @@ static const Case cases[] = {
     {"memory: stalls with a little left", {{1, 2048, 2048}, {1, 8192, 8192}}, "a>2", .other_mib = {[1] = 4700},
         .stalling = 1},
     {"memory: stalls within a control group", {{1, 2048, 2048}, {1, 8192, 8192}}, "", .stalling = 1},
+    {"memory: the target has room for what its guests may take back",
+        {{1, 4096, 4096}, {2, 8192, 1024, .frees_pages = TRUE}, {3, 8192, 2048}}, "a>3",
+        .other_mib = {0, 11500, 5000, 6000}},
+    {"memory: and for what the VM itself may", {{1, 8192, 2048, .frees_pages = TRUE}}, "",
+        .other_mib = {0, 13500, 9000, 9000}},
+    {"huge pages: such a VM is not free to move", {{1, 4096, 300, 0, 0, 5, .huge_pages = TRUE}, {SMALL(1), 0, 0, 5}},
+        "b>2"},
+    {"huge pages: the target has enough", {{1, 4096, 300, 0, 0, 5, .huge_pages = TRUE}, {1, 15000, 300, 0, 0, 5}},
+        "a>3", .without_pages = 2},
+    {"disk: a backup fills a card that leads elsewhere", {{SMALL(1), 40}, {SMALL(1), 40}}, "", .backup = TRUE},
+    {"network: the VM's own card on the target has room", {{SMALL(1), 0, 70}, {1, 4096, 4096, 0, 70}}, "a>3",
+        .slow_bridge = 2},
     {"disk: two VMs fill the path", {{SMALL(1)}, {SMALL(1), 70}, {1, 4096, 4096, 70}}, "b>2",
         "short of disk bandwidth"},
     {"disk: a full card without latency", {{SMALL(1), 70}, {1, 4096, 4096, 70}}, "a>2", .fair_queue = TRUE},

@@ -32,9 +32,9 @@ static void cards_below_bridges_vlans_and_bonds(void **state)
              "eth2/device eth2/speed=25000 eth3/device eth3/speed=100 macvtap0/macvtap macvtap0/lower_eth3 "
              "docker0/bridge docker0/lower_veth1 veth1/speed=10000 virtio/device virtio/speed=-1 "
              "virbr0/bridge virbr0/speed=10 virbr0/lower_vnet1 vnet1/tun_flags");
-    g_autoptr(GPtrArray) before = io_cards_read(net, addressed, "eth2");
+    g_autoptr(GPtrArray) before = io_cards_read(net, addressed, "eth2", NULL);
     put(net, "bond0/statistics/rx_bytes=1000 bond0/statistics/tx_bytes=5000");
-    g_autoptr(GPtrArray) now = io_cards_read(net, addressed, "eth2");
+    g_autoptr(GPtrArray) now = io_cards_read(net, addressed, "eth2", NULL);
     g_autoptr(HaReport) report = ha_report_new("node1", 1);
     const char *const remove[] = {"/bin/rm", "-r", net, NULL};
     assert_true(g_spawn_sync(NULL, (char **)remove, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL));
@@ -49,7 +49,7 @@ static void cards_below_bridges_vlans_and_bonds(void **state)
     assert_int_equal(bond->in_bytes_per_s, 100);
     assert_int_equal(bond->out_bytes_per_s, 500);
     assert_true(bond->guests && !bond->addressed && !bond->migrations);
-    assert_true(!own->guests && own->addressed && own->migrations);
+    assert_true(!own->guests && !own->addressed && own->migrations);
     assert_true(direct->guests);
 
     g_ptr_array_set_size(report->cards, 0);

@@ -210,9 +210,38 @@ static int tear_down(void **state)
     return 0;
 }
 
+static char *peers_of(IoFlow *flow)
+{
+    g_auto(GStrv) peers = io_flow_peers(flow);
+
+    io_flow_free(flow);
+    return g_strjoinv(" ", peers);
+}
+
+static void only_storage_over_ip_has_servers(void **state)
+{
+    static const char table[] = "36 35 0:50 / /srv/vms rw - nfs4 nas:/vms rw,vers=4.2,addr=fd00::7\n";
+    static const char *const disks[] = {
+        "host7/session1/target7:0:0/7:0:0:1/block/sdd", "host2/rport-2:0-1/target2:0:0/2:0:0:1/block/sde"};
+
+    put("host7/session1/connection1:0/iscsi_connection/connection1:0", "address", "192.0.2.7\n");
+    for (gsize i = 0; i < G_N_ELEMENTS(disks); i++) {
+        g_autofree char *name = g_strdup_printf("dm-%zu", i), *dir = g_build_filename(sysfs, name, NULL);
+        put_stat(disks[i], 0, 0);
+        map(name, "mpath-a\n", disks[i]);
+        g_autofree char *peers = peers_of(io_flow_new_device(dir));
+        assert_string_equal(peers, i ? "" : "192.0.2.7");
+    }
+    g_autofree char *nfs = peers_of(io_flow_new_mount(table, "/srv/vms/a"));
+    g_auto(GStrv) nbd = io_flow_servers("nbd://san:10809");
+    assert_string_equal(nfs, "fd00::7");
+    assert_string_equal(nbd[0], "san");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(only_storage_over_ip_has_servers, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_volume_has_the_progress_of_its_only_lun, set_up, tear_down),
         cmocka_unit_test_setup_teardown(
             a_lun_with_requests_in_flight_waits_for_the_others_of_its_target, set_up, tear_down),
