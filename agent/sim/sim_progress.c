@@ -239,13 +239,23 @@ static void count_begin(Sim *sim, guint vm, const HaConfigVm *move)
     *oldest_ms = sim->now_ms;
 }
 
+/* Until the shutdown is in the CIB, the leader still carries out the admin's drain. */
+static gboolean is_for_drain(const Sim *sim, guint node)
+{
+    HaWish wish = {0};
+    ha_wish_parse(sim->nodes[node].wish, &wish);
+    gboolean drains = wish.kind == HA_WISH_DRAIN && !wish.leaving;
+    ha_wish_clear(&wish);
+    return drains;
+}
+
 /* @node: nullable: the host for whose sake the VM is stopped. */
 static void check_stop(Sim *sim, guint vm, const char *node)
 {
     const Watch *watch = &sim->progress->vms[vm];
     SimWork work = sim_work_of(sim, vm, FALSE);
-    if (work.kind == SIM_WORK_SHUTDOWN && sim_find_node(sim, node) == work.from && !watch->failures &&
-        watch->mobile_ms && sim->now_ms - watch->mobile_ms >= LOOK_MS &&
+    if (work.kind == SIM_WORK_SHUTDOWN && !is_for_drain(sim, work.from) && sim_find_node(sim, node) == work.from &&
+        !watch->failures && watch->mobile_ms && sim->now_ms - watch->mobile_ms >= LOOK_MS &&
         sim_work_is_possible(sim, vm, &work, SIM_DESPITE_NOTHING))
         sim_fail(sim, SIM_RESTARTED, "%s is stopped for the shutdown of %s, although it could migrate live",
             sim->vms[vm].name, node);

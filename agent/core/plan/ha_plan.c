@@ -227,15 +227,24 @@ static gint by_size_descending(gconstpointer a, gconstpointer b)
     return strcmp(x->vm, y->vm);
 }
 
+/* @room: nullable. */
+static gboolean makes_room(const GPtrArray *room, const char *vm)
+{
+    for (guint i = 0; room && i < room->len; i++)
+        if (g_str_equal(((const HaPlanMove *)room->pdata[i])->vm, vm))
+            return TRUE;
+    return FALSE;
+}
+
 /* VMs that this drain has moved already: those whose home is the node. In the ranking they take their place in line, as
  * they did when the drain began, so that a plan made anew after each wave is the rest of the first one. Returns:
  * (transfer full) HaPlanMove*, with their target. */
-static GPtrArray *moved_already(const Builder *builder, const char *node, HaPromises *promises)
+static GPtrArray *moved_already(const Builder *builder, const char *node, const GPtrArray *room, HaPromises *promises)
 {
     GPtrArray *moved = g_ptr_array_new_with_free_func((GDestroyNotify)ha_plan_move_free);
     for (guint i = 0; node && builder->view->config && i < builder->view->config->vms->len; i++) {
         const HaConfigVm *vm = builder->view->config->vms->pdata[i];
-        if (g_strcmp0(vm->home, node) != 0)
+        if (g_strcmp0(vm->home, node) != 0 || makes_room(room, vm->name))
             continue;
         HaWhere where = ha_view_where(builder->view, vm->name);
         if (!where.node || strcmp(where.node, node) == 0)
@@ -325,7 +334,7 @@ static guint place_all(const Builder *builder, HaPlan *plan, const GPtrArray *ro
     ha_promises_close(promises, builder->reason == HA_REASON_DRAIN ? plan->node : NULL);
     ha_promises_insist(promises, ha_policy_insists(builder->limits->instead));
     g_autoptr(GPtrArray) moved =
-        moved_already(builder, builder->reason == HA_REASON_DRAIN ? plan->node : NULL, promises);
+        moved_already(builder, builder->reason == HA_REASON_DRAIN ? plan->node : NULL, room, promises);
     g_autoptr(GPtrArray) line = g_ptr_array_new();
     for (guint i = 0; room && i < room->len; i++) {
         const HaPlanMove *move = room->pdata[i];

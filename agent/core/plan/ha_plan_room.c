@@ -359,15 +359,16 @@ static gint by_length(gconstpointer a, gconstpointer b)
 }
 
 /* Returns: (transfer full) the clearings of one host for one of @stuck, and then pairs of those; the smallest first. */
-static GPtrArray *clearings(const HaView *view, const HaLimits *limits, const char *node, const GPtrArray *stuck)
+static GPtrArray *clearings(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, gboolean helpers)
 {
+    const GPtrArray *stuck = sought->stuck;
     GPtrArray *all = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     guint32 leaving = 0;
     gboolean ruled = FALSE;
     for (guint i = 0; view->config->placements && i < stuck->len; i++)
         ruled |= ha_rules_hard_affinity(view->config, ha_config_find_vm(view->config, stuck->pdata[i]));
-    g_autoptr(HaCluster) cluster = ruled ? cluster_leaving(view, limits, node, &leaving) : NULL;
-    if (!cluster)
+    g_autoptr(HaCluster) cluster = ruled ? cluster_leaving(view, limits, sought->node, &leaving) : NULL;
+    if (!cluster || (helpers && !release_helpers(cluster, leaving)))
         return all;
     drop_soft_rules(cluster, leaving);
     for (guint32 vm = 0; vm < cluster->vms->len; vm++)
@@ -385,24 +386,36 @@ static GPtrArray *clearings(const HaView *view, const HaLimits *limits, const ch
     return all;
 }
 
-static GPtrArray *try_clearing(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, const GArray *evicted)
+static GPtrArray *try_clearing(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, const GArray *evicted,
+    gboolean helpers)
 {
     guint32 leaving = 0;
     g_autoptr(HaCluster) cluster = cluster_leaving(view, limits, sought->node, &leaving);
     g_autoptr(GHashTable) aims = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    if (cluster && helpers)
+        release_helpers(cluster, leaving);
     g_autoptr(GPtrArray) room = cluster ? make_room(cluster, limits, leaving, evicted, aims) : NULL;
     return room && (!evicted->len || is_in_order(view, room)) && sought->helps(room, aims, evicted->len > 0, sought->data)
                ? g_steal_pointer(&room)
                : NULL;
 }
 
+/* @helpers: release_helpers first. */
+static GPtrArray *try_clearings(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, gboolean helpers)
+{
+    g_autoptr(GPtrArray) all = clearings(view, limits, sought, helpers);
+    GPtrArray *room = NULL;
+    for (guint i = 0; !room && i < all->len; i++)
+        room = try_clearing(view, limits, sought, all->pdata[i], helpers);
+    return room;
+}
+
 GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const HaRoomSought *sought)
 {
     g_autoptr(GArray) none = g_array_new(FALSE, FALSE, sizeof(HaSolveMove));
-    GPtrArray *room = try_clearing(view, limits, sought, none);
+    GPtrArray *room = try_clearing(view, limits, sought, none, FALSE);
     room = room ? room : try_released(view, limits, sought, FALSE);
-    g_autoptr(GPtrArray) all = room ? NULL : clearings(view, limits, sought->node, sought->stuck);
-    for (guint i = 0; !room && i < all->len; i++)
-        room = try_clearing(view, limits, sought, all->pdata[i]);
-    return room ? room : try_released(view, limits, sought, TRUE);
+    room = room ? room : try_clearings(view, limits, sought, FALSE);
+    room = room ? room : try_released(view, limits, sought, TRUE);
+    return room ? room : try_clearings(view, limits, sought, TRUE);
 }

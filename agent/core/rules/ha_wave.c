@@ -158,6 +158,19 @@ static HaChange *beginning(const HaCore *core, const HaConfigNode *node, const H
     return pin;
 }
 
+/* VMs with a hard affinity may come from different hosts. None begins while another has to wait. */
+static gboolean unit_has_room(const HaCore *core, const HaWave *wave, const GPtrArray *ready, const HaPlanMove *move)
+{
+    const char *bond = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
+    for (guint i = 0; bond && i < ready->len; i++) {
+        const HaPlanMove *other = ready->pdata[i];
+        if (!other->exempt && !g_str_equal(other->from, move->from) && ha_plan_bound(core->view, other->vm) == bond &&
+            !has_vm(wave, other->vm) && !has_room(core, wave, other))
+            return FALSE;
+    }
+    return has_room(core, wave, move);
+}
+
 /* It was recovered onto the node while that was being emptied: nothing draws it there. */
 static gboolean is_stranded(const HaCore *core, const HaConfigNode *node, const char *vm)
 {
@@ -206,7 +219,7 @@ void ha_wave_fill(const HaCore *core, HaWave *wave, const HaConfigNode *node, co
     wave->lanes++;
     guint before = wave->moves;
     for (guint i = 0; i < ready->len; i++)
-        if (has_room(core, wave, ready->pdata[i]))
+        if (unit_has_room(core, wave, ready, ready->pdata[i]))
             add(core, wave, node, ready->pdata[i]);
     if (wave->moves > before && node->grade == HA_GRADE_FAILING)
         ha_return_home_renew(core->view, node, wave->changes);
