@@ -5,7 +5,7 @@ cockpit.locale({
     "$0 cannot be migrated": [null, "$0 は移動できません"],
     "$0 cannot restart": ["$0 cannot restart", "$0 台が再起動できません"],
     "$0 core": ["$0 cores", "$0 コア"],
-    "$0 earlier migration is not listed.": [null, "これより前の $0 件のマイグレーションは表示されていません。"],
+    "$0 earlier migration is not listed.": ["$0 earlier migrations are not listed.", "これより前の $0 件のマイグレーションは表示されていません。"],
     "$0 found": [null, "$0 件"],
     "$0 free": [null, "空き $0"],
     "$0 has not responded for $1 s.": [null, "$0 から $1 秒間応答がありません。"],

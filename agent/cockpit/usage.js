@@ -46,7 +46,7 @@ function chart(data, { name, lines, text, top }) {
         el("figcaption", { class: "row" }, el("b", { class: "grow" }, name), lines.map(([, label], i) => label && el("span", { class: `key line${i}` }, label)), el("span", { class: "soft" }, summary)),
         el("div", { class: "soft scale" }, text(scale)),
         el("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", "aria-label": `${name}: ${summary}` },
-            lines.map(([member], i) => el("path", { class: `line${i}`, d: outline(data, member, scale) })), data.moves.map(move => marker(data, move))),
+            data.moves.map(move => marker(data, move)), lines.map(([member], i) => el("path", { class: `line${i}`, d: outline(data, member, scale) }))),
         el("div", { class: "soft axis" }, [4, 3, 2, 1, 0].map(quarters => el("span", {}, hour(data.time_s - quarters * DAY_S / 4)))));
 }
 

@@ -111,6 +111,24 @@ test("a VM's page has its tables", async () => {
     await page.context().close();
 });
 
+test("a host's charts show its load, and mark each migration", async () => {
+    situation("trouble");
+    const { samples, moves } = JSON.parse(readFileSync("/srv/hactl-page/recorded/trouble/node_load_node2_--json", "utf8"));
+    const arrivals = moves.filter(move => move.to === "node2").length, page = await login(browser, "vera");
+    assert.ok(arrivals > 0 && arrivals < moves.length);
+    await open(page, "host/node2");
+    const peak = Math.round(Math.max(...samples.map(sample => sample.cpu_permille)) / 10);
+    await page.getByRole("img", { name: new RegExp(`^CPU: peak ${peak}\\s?%`) }).waitFor();
+    for (const name of ["CPU", "Memory", "Disk", "Network"]) {
+        const chart = page.getByRole("img", { name: new RegExp(`^${name}: peak`) });
+        assert.ok(await chart.locator("path").first().evaluate(path => path.getTotalLength()) > 0, name);
+        assert.equal(await chart.locator("line.arrived").count(), arrivals, name);
+        assert.equal(await chart.locator("line.left").count(), moves.length - arrivals, name);
+    }
+    await row(page.locator("section.card", { has: page.locator(".charts") }), /db1.*node2.*node1.*drain/).waitFor();
+    await page.context().close();
+});
+
 test("viewers and operators get a note where they may not look or act", async () => {
     situation("trouble");
     for (const [user, alertButtons] of [["vera", []], ["otto", ["Acknowledge", "Mute"]]]) {

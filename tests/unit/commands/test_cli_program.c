@@ -181,6 +181,7 @@ static void all_json_obeys_its_schema(void **state)
     } rows[] = {
         {"status.json", {"status", "--json"}},
         {"node-list.json", {"node", "list", "--json"}},
+        {"node-load.json", {"node", "load", "node2", "--json"}},
         {"node.json", {"node", "show", "node2", "--json"}},
         {"node.json", {"status", "node2", "--json"}},
         {"vm.json", {"status", "vm5", "--json"}},
@@ -224,6 +225,18 @@ static void all_json_obeys_its_schema(void **state)
         if (wrong)
             fail_msg("%s: %s", rows[i].schema, wrong);
     }
+}
+
+static void node_load_has_the_peaks_of_each_hour(void **state)
+{
+    g_auto(Film) film;
+    film_init(&film);
+    g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+    g_auto(Run) run = HACTL(server, "node", "load", "node2");
+    assert_int_equal(run.exit, CLI_EXIT_DONE);
+    assert_true(g_regex_match_simple("^FROM.*\n\\S+ +90 ?% +60 ?%.* 1(.0)? MiB/s.*\n\\S+ +10 ?% +40 ?%.*\n$", run.out, 0, 0));
+    g_auto(Run) unknown = HACTL(server, "node", "load", "node9");
+    assert_int_not_equal(unknown.exit, CLI_EXIT_DONE);
 }
 
 static void capacity_names_who_would_be_down(void **state)
@@ -547,6 +560,7 @@ int main(void)
         cmocka_unit_test(status_is_printed),
         cmocka_unit_test(failovers_are_printed),
         cmocka_unit_test(all_json_obeys_its_schema),
+        cmocka_unit_test(node_load_has_the_peaks_of_each_hour),
         cmocka_unit_test(capacity_names_who_would_be_down),
         cmocka_unit_test(a_warning_of_the_leader_is_told),
         cmocka_unit_test(explain_tells_nodes_from_vms),

@@ -149,6 +149,9 @@ void film_play(CliServer *server, int fd, const WireCall *call, gpointer data)
     case HACTL__CALL_KIND__CALL_DEFINITION:
         serve_definition(film, fd, call);
         break;
+    case HACTL__CALL_KIND__CALL_USAGE:
+        cli_server_send_usage(fd);
+        break;
     case HACTL__CALL_KIND__CALL_CAPACITY:
         serve_capacity(film, fd, call);
         break;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/unit/support/cli_server.h"
 
+#include "agent/core/history/ha_usage.h"
 #include "agent/wire/wire_frame.h"
 #include "tests/unit/support/tree.h"
 
@@ -199,4 +200,14 @@ gboolean cli_server_wait_gone(int fd)
     struct pollfd poll_fd = {.fd = fd, .events = POLLIN};
     char byte;
     return poll(&poll_fd, 1, 20000) > 0 && read(fd, &byte, 1) <= 0;
+}
+
+gboolean cli_server_send_usage(int fd)
+{
+    static const HaUsageSample SAMPLES[] = {
+        {3600, {200, 600, 0, 1024, 0}}, {3900, {900, 500, 0, 0, 0}}, {7200, {100, 400, 0, 0, 0}}};
+    g_autoptr(GArray) samples = g_array_new(FALSE, FALSE, sizeof(HaUsageSample));
+    g_array_append_vals(samples, SAMPLES, G_N_ELEMENTS(SAMPLES));
+    g_autoptr(GBytes) frame = wire_usage_build(samples, 7500);
+    return cli_server_send(fd, g_bytes_get_data(frame, NULL), g_bytes_get_size(frame));
 }

@@ -34,6 +34,8 @@ gboolean cli_server_send_plan(int fd, const CliFixture *fixture);
 /** cli_server_send_explanation - one sentence with both names in it; "-" for none. */
 gboolean cli_server_send_explanation(int fd, const char *vm, const char *node);
 gboolean cli_server_send_notes(int fd, const CliFixture *fixture, gboolean last);
+/** cli_server_send_usage - three samples in two hours. */
+gboolean cli_server_send_usage(int fd);
 gboolean cli_server_send_answer(int fd, HaAnswer answer, const char *text);
 
 /** cli_server_wait_gone - wait until the client closes, 20 s at most. Returns: FALSE after that time. */
