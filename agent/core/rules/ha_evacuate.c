@@ -63,7 +63,8 @@ typedef struct {
 static gboolean failing_of(const HaView *view, HaConfigNode *node, const GPtrArray *alerts, const GPtrArray *gradings,
     gint64 decay_s, Failing *ret_failing)
 {
-    Failing failing = {.node = node, .since_s = G_MAXINT64, .failing_s = G_MAXINT64, .acked = TRUE, .uplinks = TRUE};
+    Failing failing = {.node = node, .since_s = G_MAXINT64, .failing_s = G_MAXINT64, .acked = TRUE};
+    gint64 otherwise_s = G_MAXINT64; /* when it fails by more than an uplink */
     for (guint i = 0; i < alerts->len; i++) {
         const HaAlert *alert = alerts->pdata[i];
         gint64 failing_s = ha_grading_failing_s(gradings, alert);
@@ -74,8 +75,11 @@ static gboolean failing_of(const HaView *view, HaConfigNode *node, const GPtrArr
         failing.since_s = MIN(failing.since_s, since_s);
         failing.failing_s = MIN(failing.failing_s, failing_s);
         failing.acked &= alert->acked;
-        failing.uplinks &= failing_s > view->now_s || ha_uplink_loss_is(view, node, alert);
+        if (!ha_uplink_loss_is(view, node, alert))
+            otherwise_s = MIN(otherwise_s, failing_s);
     }
+    /* A host that is failing may have an alert from a clock that is ahead. */
+    failing.uplinks = otherwise_s > MAX(view->now_s, failing.failing_s);
     *ret_failing = failing;
     return failing.failing_s != G_MAXINT64;
 }
