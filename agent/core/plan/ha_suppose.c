@@ -160,6 +160,9 @@ gboolean ha_suppose_start(HaSuppose *suppose, const char *name)
     vm->wanted_running = TRUE;
     if (vm->pin || ha_view_where(&suppose->view, name).node)
         return TRUE;
+    const HaNeeds *needs = vm->definition ? ha_view_needs(&suppose->view, vm->definition) : NULL;
+    if (needs)
+        add_needs(suppose, needs); /* it may have been added a moment ago */
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, &suppose->view);
     ha_promises_spare(promises, &suppose->view, NULL);

@@ -525,6 +525,17 @@ static void what_is_short_already_is_not_warned_of_again(void **state)
     ha_view_free(view);
 }
 
+static void a_vm_may_start_before_its_storage_is_probed(void **state)
+{
+    HaView *view = half_full();
+    HaConfigVm *vm = fixture_add(view, "new", NULL, 1024);
+    vm->wanted_running = FALSE;
+    g_ptr_array_add(((HaNeeds *)ha_view_needs(view, vm->definition))->storage, g_strdup("iscsi://10.0.0.9:3260"));
+    g_autoptr(HaSuppose) suppose = ha_suppose_new(view);
+    assert_true(ha_suppose_start(suppose, "new"));
+    ha_view_free(view);
+}
+
 static void a_vm_that_fits_nowhere_is_named(void **state)
 {
     HaView *view = half_full();
@@ -602,6 +613,7 @@ int main(void)
         cmocka_unit_test(a_start_is_supposed_where_there_is_room),
         cmocka_unit_test(a_new_vm_may_bring_new_storage),
         cmocka_unit_test(what_is_short_already_is_not_warned_of_again),
+        cmocka_unit_test(a_vm_may_start_before_its_storage_is_probed),
         cmocka_unit_test(a_vm_that_fits_nowhere_is_named),
         cmocka_unit_test(the_setting_is_read),
         cmocka_unit_test(it_is_cheap),
