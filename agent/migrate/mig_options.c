@@ -94,16 +94,14 @@ static gboolean outruns_link(const MigWish *wish, guint cores)
 
 gboolean mig_options_may_compress(const MigWish *wish)
 {
-    return both_know_zstd(wish) && suits_parallel(wish) && !wish->postcopy && rate_mibps(wish) &&
-           wish->idle_cores >= MIG_CONNECTIONS;
+    return both_know_zstd(wish) && suits_parallel(wish) && !wish->postcopy && rate_mibps(wish) && wish->idle_cores > 0;
 }
 
 /* A guest that writes much gets there sooner by the changes alone, which zstd can't send. */
 static gboolean suits_zstd(const MigWish *wish)
 {
-    return mig_options_may_compress(wish) && wish->idle_cores >= wish->connections &&
-           outruns_link(wish, wish->connections) && wish->written_known &&
-           wish->written_bytes_per_s < (rate_mibps(wish) << 20) / CALM_SHARE;
+    return mig_options_may_compress(wish) && outruns_link(wish, MIN(wish->idle_cores, wish->connections)) &&
+           wish->written_known && wish->written_bytes_per_s < (rate_mibps(wish) << 20) / CALM_SHARE;
 }
 
 static gboolean is_slow(const MigWish *wish)
