@@ -87,9 +87,9 @@ static guint64 rate_mibps(const MigWish *wish)
 }
 
 /* Do @cores compress clearly more than could be sent without compression? */
-static gboolean outruns_link(const MigWish *wish, guint cores)
+static gboolean outruns_link(const MigWish *wish, double cores)
 {
-    return rate_mibps(wish) && (double)cores * wish->zstd_mibps >= ZSTD_GAIN * (double)rate_mibps(wish);
+    return rate_mibps(wish) && cores * wish->zstd_mibps >= ZSTD_GAIN * (double)rate_mibps(wish);
 }
 
 gboolean mig_options_may_compress(const MigWish *wish)
@@ -154,11 +154,11 @@ gboolean mig_options_is_fragile(const MigWish *wish)
 
 guint mig_options_connections(const MigWish *wish)
 {
-    guint useful = parallel_is_safe(wish) ? MIN(wish->link_mbps / CONNECTION_MBPS, wish->idle_cores) : 0;
+    guint useful = parallel_is_safe(wish) ? MIN(wish->link_mbps / CONNECTION_MBPS, (guint)wish->idle_cores) : 0;
     MigWish compressed = *wish;
 
     compressed.connections = MIG_CONNECTIONS;
-    while (compressed.connections < MIN(wish->idle_cores, CONNECTIONS_CHOSEN_MAX) && wish->zstd_mibps &&
+    while (compressed.connections < MIN((guint)wish->idle_cores, CONNECTIONS_CHOSEN_MAX) && wish->zstd_mibps &&
            (guint64)compressed.connections * wish->zstd_mibps < ZSTD_RATIO * rate_mibps(wish))
         compressed.connections++;
     if (mig_options_transport(&compressed) == HA_TRANSPORT_ZSTD)

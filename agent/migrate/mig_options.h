@@ -78,7 +78,7 @@ typedef struct {
     gboolean has_rdma;     /* this host has a card for it */
     gboolean written_known;
     guint64 written_bytes_per_s; /* different pages that the guest changes */
-    guint idle_cores;            /* of this host */
+    double idle_cores;           /* of this host */
     guint zstd_mibps;            /* what one of them compresses; 0: not known */
     gboolean outgrew;            /* an attempt had more to send than one encrypted connection carries */
 } MigWish;

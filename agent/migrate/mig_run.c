@@ -112,13 +112,13 @@ static MigOutcome settle(const MigRequest *request, gboolean call_succeeded, Mig
 /* ---- run ------------------------------------------------------------------------------------------------------ */
 
 /* getloadavg() of Debian 13 asks the kernel past /proc, where a host that shares its kernel has a number of its own. */
-static guint idle_cores(void)
+static double idle_cores(void)
 {
     g_autofree char *text = NULL;
     double cores = g_get_num_processors();
     double load = g_file_get_contents("/proc/loadavg", &text, NULL, NULL) ? g_ascii_strtod(text, NULL) : cores;
 
-    return load < cores ? (guint)(cores - load) : 0;
+    return MAX(cores - load, 0);
 }
 
 void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm)

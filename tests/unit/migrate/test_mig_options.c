@@ -397,14 +397,17 @@ static void across_the_border(void **state)
 static void zstd_is_chosen_where_the_idle_cores_outrun_the_link(void **state)
 {
     static const struct {
-        guint link_mbps, limit_mibps, idle_cores, zstd_mibps;
+        guint link_mbps, limit_mibps;
+        double idle_cores;
+        guint zstd_mibps;
         HaTransport transport;
         guint connections;
     } rows[] = {
         {1000, 0, 2, 300, HA_TRANSPORT_ZSTD, 2},
         {1000, 0, 1, 300, HA_TRANSPORT_ZSTD, 2},
         {1000, 0, 1, 150, HA_TRANSPORT_XBZRLE, 2},
-        {1000, 0, 0, 300, HA_TRANSPORT_XBZRLE, 2},
+        {1000, 0, 0.8, 300, HA_TRANSPORT_ZSTD, 2},
+        {1000, 0, 0.5, 300, HA_TRANSPORT_XBZRLE, 2},
         {1000, 0, 2, 60, HA_TRANSPORT_XBZRLE, 2},
         {1000, 0, 16, 60, HA_TRANSPORT_ZSTD, 6},
         {2500, 0, 4, 300, HA_TRANSPORT_ZSTD, 3},
