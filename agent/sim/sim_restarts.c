@@ -80,6 +80,8 @@ void sim_restarts_look(Sim *sim)
     for (guint i = 0; sim->now_ms >= sim->truth->unled_ms + OVERDUE_MS && i < sim->n_vms; i++) {
         SimTruthVm *known = &sim->truth->vms[i];
         gint64 since_ms = known->down_ms - SIM_TRUTH_LAG_MS;
+        if (known->boot_ms && sim->vms[i].act == SIM_ACT_START)
+            known->moved_ms = sim->now_ms; /* the event is due when the guest is ready */
         if (!known->boot_ms || sim->vms[i].pin != SIM_NOBODY || !sim_stay_now(sim, i) ||
             sim->now_ms < MAX(known->boot_ms, known->moved_ms) + OVERDUE_MS)
             continue;

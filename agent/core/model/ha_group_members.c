@@ -1,10 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_group_members.h"
 
+/* A start that Pacemaker has begun ends on its host, whatever rule comes meanwhile. */
+static const char *host_of(const HaView *view, const char *vm, const HaConfigVm *known)
+{
+    const char *node = ha_view_where(view, vm).node;
+    for (guint i = 0; !node && known && i < known->places->len; i++) {
+        const HaConfigPlace *place = known->places->pdata[i];
+        const HaConfigNode *host = ha_config_find_node(view->config, place->node);
+        if (place->pending == HA_OP_START && host && host->state == HA_NODE_ONLINE)
+            node = place->node;
+    }
+    return node;
+}
+
 HaRulesMember *ha_group_member(const HaView *view, const char *vm, const char *group)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
-    HaRulesMember *member = ha_rules_member_new(vm, group, ha_view_where(view, vm).node);
+    HaRulesMember *member = ha_rules_member_new(vm, group, host_of(view, vm, known));
     for (guint i = 0; known && i < known->places->len; i++) {
         const HaConfigPlace *place = known->places->pdata[i];
         if (g_strcmp0(place->node, member->node) == 0)

@@ -382,6 +382,14 @@ static gboolean standby_is_stuck(const HaCore *core, const HaConfigNode *node)
     return failed > 0;
 }
 
+gboolean ha_drain_postpones_standby(const HaCore *core, const char *name)
+{
+    const HaConfigNode *node = name ? ha_config_find_node(core->view->config, name) : NULL;
+    const HaWish *asked = node ? ha_node_wish(node) : NULL;
+    return asked && asked->kind == HA_WISH_DRAIN && asked->hold == HA_HOLD_NONE && !asked->hardware && !asked->leaving &&
+           standby_is_stuck(core, node);
+}
+
 static void postpone_standby(HaCore *core, const HaConfigNode *node, GPtrArray *effects)
 {
     GPtrArray *changes = ha_change_list_new();
@@ -395,8 +403,7 @@ static void reconcile_wish(HaCore *core, const HaConfigNode *node, HaWave *wave,
     Drain *mark = ha_recall_of(core->recall, &DRAINS, node->node);
     if (asked->hold != HA_HOLD_NONE || ha_queue_is_full(core, node))
         return;
-    if (asked->kind == HA_WISH_DRAIN && !asked->hardware && !asked->leaving && ha_write_ready(core) &&
-        standby_is_stuck(core, node)) {
+    if (ha_drain_postpones_standby(core, node->node) && ha_write_ready(core)) {
         postpone_standby(core, node, effects);
         return;
     }

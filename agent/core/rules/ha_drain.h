@@ -23,4 +23,8 @@ void ha_drain_add_first_wave(HaCore *core, GPtrArray *changes, GPtrArray *notes,
 /** ha_drain_add_standby - add the standby of each host whose drain lacks nothing else. @changes: HaChange*. */
 void ha_drain_add_standby(const HaCore *core, GPtrArray *changes);
 
+/** ha_drain_postpones_standby - is the drain of the host @name (nullable) about to take back its standby, because
+ * Pacemaker has failed to migrate all VMs that are left? */
+gboolean ha_drain_postpones_standby(const HaCore *core, const char *name);
+
 #endif

@@ -419,6 +419,8 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     if (ha_recovery_first_writes(core))
         return; /* it runs, and can be cleaned up when the lost VMs run again */
+    if (ha_drain_postpones_standby(core, ha_move_source(core->view, vm)))
+        return; /* in standby, Pacemaker would stop it if no other host takes it */
     if (ha_park_off_requested(vm))
         return; /* the probe that follows might find the guest off, and Pacemaker would start it */
     uncancel(pass, vm->name, ha_move_source(core->view, vm), mark);
