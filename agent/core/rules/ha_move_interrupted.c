@@ -216,6 +216,9 @@ static void correct_arrival(const Move *move, HaNote *note)
 {
     if (move->source_failed)
         replace(note, HA_NOTE_MOVE_LOST, g_strdup("the source failed, and the VM was restarted on the target"));
+    else if ((move->switched || is_witnessed(note)) && move->origin == HA_ORIGIN_BOOTED)
+        replace(
+            note, HA_NOTE_MOVE_LANDED, g_strdup("it migrated live, but the target reports that it has booted since"));
     else if (move->switched || is_witnessed(note) || move->origin == HA_ORIGIN_MIGRATED)
         return;
     else if (move->origin == HA_ORIGIN_BOOTED)
