@@ -434,12 +434,13 @@ static void the_newest_notes_are_shown(void **state)
         assert_int_equal(result->view->notes[i]->id, 13 + i);
 }
 
-/* CPU time, so that a busy machine does not matter; four times the VMs may take some five times as long, not sixteen.
- */
-static gdouble build_ms(guint vms, guint rounds)
+#define SMALL_VMS 250U
+#define BIG_VMS 8000U
+
+static HaCore *core_with(guint vms)
 {
     const guint nodes = 16;
-    g_autoptr(HaCore) core = core_new();
+    HaCore *core = core_new();
     HaConfig *config = config_new(nodes);
     HaReport *reports[16];
     for (guint i = 0; i < nodes; i++)
@@ -453,19 +454,33 @@ static gdouble build_ms(guint vms, guint rounds)
     hear_config(core, config);
     for (guint i = 0; i < nodes; i++)
         hear_report(core, reports[i], NOW_MS);
+    return core;
+}
+
+/* Returns: CPU time for each VM, over as many builds as make BIG_VMS. */
+static gdouble build_us(const HaCore *core, guint vms)
+{
     clock_t since = clock();
-    for (guint i = 0; i < rounds; i++) {
+    for (guint i = 0; i < BIG_VMS / vms; i++) {
         g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, NOW_MS, TRUE);
         assert_true(g_bytes_get_size(frame) > 100 * vms);
     }
-    return (gdouble)(clock() - since) * 1000 / CLOCKS_PER_SEC / rounds;
+    return (gdouble)(clock() - since) * G_USEC_PER_SEC / CLOCKS_PER_SEC / BIG_VMS;
 }
 
-static void a_big_view_is_built_quickly(void **state)
+/* With 32 times the VMs, each costs two or three times as much because of cache misses, and 32 times as much if the
+ * build is quadratic. Other work on the machine only adds time, so the best of alternating rounds counts. */
+static void the_cost_of_a_view_is_not_quadratic(void **state)
 {
-    gdouble small_ms = build_ms(1000, 10), big_ms = build_ms(4000, 3);
-    print_message("view of 1000 VMs on 16 nodes: %.1f ms, of 4000: %.1f ms\n", small_ms, big_ms);
-    assert_true(big_ms < 10 * small_ms);
+    g_autoptr(HaCore) small = core_with(SMALL_VMS), big = core_with(BIG_VMS);
+    gdouble small_us = G_MAXDOUBLE, big_us = G_MAXDOUBLE;
+    for (guint round = 0; round < 7; round++) {
+        gdouble small_now_us = build_us(small, SMALL_VMS), big_now_us = build_us(big, BIG_VMS);
+        small_us = MIN(small_us, small_now_us);
+        big_us = MIN(big_us, big_now_us);
+    }
+    print_message("for each of %u VMs: %.2f us, of %u: %.2f us\n", SMALL_VMS, small_us, BIG_VMS, big_us);
+    assert_true(big_us < 12 * small_us);
 }
 
 static void a_view_has_alerts_that_are_only_reported(void **state)
@@ -511,7 +526,7 @@ int main(void)
         cmocka_unit_test(a_stale_report_is_not_believed_and_its_age_is_shown),
         cmocka_unit_test(with_pacemaker_away_the_members_and_their_vms_remain),
         cmocka_unit_test(the_newest_notes_are_shown),
-        cmocka_unit_test(a_big_view_is_built_quickly),
+        cmocka_unit_test(the_cost_of_a_view_is_not_quadratic),
         cmocka_unit_test(a_view_has_alerts_that_are_only_reported),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
