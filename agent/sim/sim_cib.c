@@ -16,6 +16,7 @@
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_named.h"
+#include "agent/sim/sim_net.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_progress.h"
@@ -585,8 +586,20 @@ static void check_refresh(Sim *sim, const SimVm *vm)
         sim_fail(sim, SIM_RESTARTED, "the history of %s is refreshed while its migration is in flight", vm->name);
 }
 
+static gboolean reaches_allowed_host(const Sim *sim, guint from, const SimVm *vm)
+{
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if (sim_named_allows(sim, vm, i) && sim_net_joined(sim, from, i))
+            return TRUE;
+    return FALSE;
+}
+
 void sim_pacemaker_do(Sim *sim, guint node, HaEffect *effect)
 {
+    if (effect->kind == HA_EFFECT_PROBE) {
+        SimVm *vm = &sim->vms[sim_find_vm(sim, effect->vm)];
+        vm->probe_had_place = reaches_allowed_host(sim, node, vm);
+    }
     if (effect->kind == HA_EFFECT_REFRESH)
         check_refresh(sim, &sim->vms[sim_find_vm(sim, effect->vm)]);
     gboolean tool = is_tool(effect->kind);

@@ -41,6 +41,7 @@ struct SimDaemon {
     guint64 tick_number;
     guint64 requests;
     gboolean hangs;
+    gint64 hung_ms, woke_ms; /* when its last hang began, and ended */
     GQueue late; /* HaEvent*: of kind DONE, their text owned: they came while it hung */
 };
 
@@ -297,6 +298,12 @@ gboolean sim_daemon_hangs(const Sim *sim, guint node)
     return sim->daemons[node]->hangs;
 }
 
+gint64 sim_daemon_hung_ms(const Sim *sim, guint node, gint64 within_ms)
+{
+    const SimDaemon *daemon = sim->daemons[node];
+    return daemon->hangs || (daemon->woke_ms && sim->now_ms - daemon->woke_ms < within_ms) ? daemon->hung_ms : 0;
+}
+
 gboolean sim_daemon_lags(const Sim *sim, guint node)
 {
     return sim->daemons[node]->hangs || !g_queue_is_empty(&sim->daemons[node]->inbox);
@@ -494,6 +501,7 @@ void sim_daemon_hang(Sim *sim, guint node, gboolean on)
         return;
     sim_tell(sim, "hactld of %s %s", sim_node_name(sim, node), on ? "hangs" : "goes on");
     daemon->hangs = on;
+    *(on ? &daemon->hung_ms : &daemon->woke_ms) = sim->now_ms;
     for (HaEvent *event; !on && (event = g_queue_pop_head(&daemon->late)); late_free(event))
         step(sim, daemon, event);
     sim_pacemaker_tell(sim, node);

@@ -34,6 +34,8 @@ HaNeeds *sim_daemon_store(Sim *sim, const SimVm *vm, const char *hash);
 /** sim_daemon_hang - it stands still, in the group and without a word; or goes on. */
 void sim_daemon_hang(Sim *sim, guint node, gboolean on);
 gboolean sim_daemon_hangs(const Sim *sim, guint node);
+/** sim_daemon_hung_ms - Returns: when its hang began, if that lasts or has ended @within_ms; else 0. */
+gint64 sim_daemon_hung_ms(const Sim *sim, guint node, gint64 within_ms);
 /** sim_daemon_lags - it hangs, or has not read yet what the group said meanwhile. */
 gboolean sim_daemon_lags(const Sim *sim, guint node);
 

@@ -10,6 +10,7 @@
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_mover.h"
+#include "agent/sim/sim_named.h"
 #include "agent/sim/sim_order.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_rules.h"
@@ -216,10 +217,21 @@ static gboolean fencing_to_come(const Sim *sim)
     return FALSE;
 }
 
+/* An admin has migrated it with virsh to a host that a hard rule excludes, and every allowed host has failed since
+ * hactl began to bring it back. The rule then demands the stop. */
+static gboolean lost_its_last_place(const Sim *sim, const SimVm *vm, guint from)
+{
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if (sim_named_allows(sim, vm, i) && (i == from || sim->nodes[i].state == HA_NODE_ONLINE))
+            return FALSE;
+    return vm->probe_had_place;
+}
+
 /* A standby by hand, and no room; or a VM of an earlier tier takes it. */
 static void begin_last_stop(Sim *sim, guint index, guint from)
 {
-    sim->vms[index].excused |= !sim_schedule_eligible(sim, from) || sim_law_pushed_off(sim, index, from);
+    sim->vms[index].excused |= !sim_schedule_eligible(sim, from) || sim_law_pushed_off(sim, index, from) ||
+                               lost_its_last_place(sim, &sim->vms[index], from);
     begin_stop(sim, index, from);
 }
 
@@ -282,6 +294,9 @@ static void end_excuse(Sim *sim, guint index)
     gboolean goes_on = next.kind == SIM_NEXT_NOTHING || next.kind == SIM_NEXT_MIGRATE;
     if (goes_on && next.from != SIM_NOBODY && sim_host_has(sim, next.from, index) && !vm->off && !vm->off_until_ms)
         vm->excused = FALSE;
+    if (next.kind == SIM_NEXT_NOTHING && next.from != SIM_NOBODY && sim_host_has(sim, next.from, index) &&
+        sim_named_allows(sim, vm, next.from))
+        vm->probe_had_place = FALSE;
 }
 
 static void on_pass(Sim *sim, SimEvent *event)

@@ -11,6 +11,7 @@
 /* A pool that hangs, from that moment: its last good answer was before, and hactld needs time to find out. */
 #define GOOD_BEFORE_MS 4000
 #define VERDICT_MS 8000
+#define REPORT_MS 2000
 #define STALL_MS (VERDICT_MS + HA_HANG_STALL_MS)
 
 /* ---- the storage ---- */
@@ -196,9 +197,17 @@ static void check_pin(Sim *sim, const SimVm *vm, guint from, guint to)
             ha_on_storage_loss_word(vm->group->policy->on_storage_loss));
 }
 
+/* Only its own hactld can tell the others that a host has lost a pool. */
+static gboolean loss_was_reported(const Sim *sim, guint node, guint pool)
+{
+    gint64 hung_ms = sim_daemon_hung_ms(sim, node, 2 * REPORT_MS);
+    return sim_daemon_running(sim, node) &&
+           (!hung_ms || hung_ms - sim->nodes[node].pools_turned_ms[pool - 1] > VERDICT_MS + 2 * REPORT_MS);
+}
+
 static void check_live(Sim *sim, guint vm, guint from)
 {
-    if (sim_pool_hangs(sim, from, vm) && sim_daemon_running(sim, from) &&
+    if (sim_pool_hangs(sim, from, vm) && loss_was_reported(sim, from, sim->vms[vm].pool) &&
         turned_ago_ms(sim, from, sim->vms[vm].pool) > STALL_MS + HEARD_MS)
         sim_fail(sim, SIM_UNEXPLAINED, "%s is to migrate live, and its storage hangs on %s", sim->vms[vm].name,
             sim_node_name(sim, from));

@@ -289,6 +289,7 @@ typedef struct {
     gboolean overrides;    /* that decision may violate its group's hard affinity (sim_override.h) */
     gboolean overrode;     /* so might an earlier one */
     gint64 pin_decided_ms; /* when a leader last decided to pin it; the write may take seconds */
+    gboolean probe_had_place; /* when a leader last decided to probe it, a host that its rules allow was up */
     gboolean unpark_was_moot; /* when a leader last decided to unpark it, it had no reason to stay off */
     gboolean partial;  /* migrate_to succeeded from act_from to act_to, migrate_from is missing */
     gboolean todo;     /* the transition has an action for it that has not begun */

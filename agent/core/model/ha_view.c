@@ -5,6 +5,9 @@
 #include "agent/core/model/ha_pool_fault.h"
 #include "agent/core/util/ha_sorted.h"
 
+#define CATCH_UP_MS 2000 /* the queue has been read by then */
+#define QUEUED_MS 5000   /* a smaller age may be rounding, or a slow delivery */
+
 /* Reports and needs are kept under their key, a name first, so that ha_sorted finds them. */
 typedef struct {
     char *node;
@@ -130,6 +133,19 @@ static void judge_storage(const HaView *view, const HaReport *report)
     }
 }
 
+/* A hactld that has stood still first reads the reports that were queued meanwhile. The sender's clock, at its previous
+ * offset, tells how old each is. */
+static HaViewReport dated(const HaView *view, HaReport *report, const HaViewReport *last)
+{
+    gboolean catches_up = view->awake_ms && view->now_ms - view->awake_ms < CATCH_UP_MS;
+    if (catches_up && last && last->report->time_s && report->time_s) {
+        gint64 age_ms = (view->now_s + last->skew_s - report->time_s) * 1000;
+        if (age_ms >= QUEUED_MS)
+            return (HaViewReport){report, MAX(last->at_ms, view->now_ms - age_ms), last->skew_s};
+    }
+    return (HaViewReport){report, view->now_ms, report->time_s ? report->time_s - view->now_s : 0};
+}
+
 void ha_view_put_report(HaView *view, HaReport *report)
 {
     feed_load(view, report);
@@ -139,7 +155,7 @@ void ha_view_put_report(HaView *view, HaReport *report)
     ha_accounts_put(view->accounts, report);
     ReportEntry *entry = g_new0(ReportEntry, 1);
     entry->node = g_strdup(report->node);
-    entry->slot = (HaViewReport){report, view->now_ms, report->time_s ? report->time_s - view->now_s : 0};
+    entry->slot = dated(view, report, last);
     ha_sorted_put(view->reports, entry);
     guint parting;
     if (ha_sorted_index(view->partings, report->node, &parting))

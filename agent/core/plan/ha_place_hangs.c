@@ -5,6 +5,17 @@
 
 #define PARTING_VALID_MS 60000 /* by then a host that has left the group is fenced, or only its hactld is down */
 
+static const HaReportStorage *silent_pool(const HaView *view, const HaConfigVm *vm, const HaReport *report)
+{
+    const HaNeeds *needs = ha_hang_needs(view, vm);
+    for (guint i = 0; needs && i < needs->storage->len; i++) {
+        const HaReportStorage *pool = ha_report_find_storage(report, needs->storage->pdata[i]);
+        if (pool && ha_hang_probe_hangs(pool) && !ha_needs_is_hosts(pool->key))
+            return pool;
+    }
+    return NULL;
+}
+
 /* A migration ends with a flush of the disks, and closes every image, also a CD-ROM's. */
 HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_detail)
 {
@@ -26,15 +37,17 @@ HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_deta
             "its disk I/O was hanging when %s last reported; run 'systemctl restart hactld' on that host", node);
         return HA_BLOCK_UNKNOWN;
     }
-    const HaNeeds *needs = report ? ha_hang_needs(view, vm) : NULL;
-    for (guint i = 0; needs && i < needs->storage->len; i++) {
-        pool = ha_report_find_storage(report, needs->storage->pdata[i]);
-        if (pool && ha_hang_probe_hangs(pool) && !ha_needs_is_hosts(pool->key)) {
-            *ret_detail = g_strdup_printf(
-                "pool %s is not responding on %s, so a live migration would hang; restore the connection to the pool",
-                pool->key, node);
-            return HA_BLOCK_UNKNOWN;
-        }
+    if (stale && (pool = silent_pool(view, vm, stale->report))) {
+        *ret_detail = g_strdup_printf(
+            "pool %s was not responding when %s last reported; run 'systemctl restart hactld' on that host", pool->key,
+            node);
+        return HA_BLOCK_UNKNOWN;
+    }
+    if (report && (pool = silent_pool(view, vm, report))) {
+        *ret_detail = g_strdup_printf(
+            "pool %s is not responding on %s, so a live migration would hang; restore the connection to the pool",
+            pool->key, node);
+        return HA_BLOCK_UNKNOWN;
     }
     return HA_BLOCK_NONE;
 }

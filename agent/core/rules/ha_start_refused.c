@@ -50,6 +50,19 @@ static gboolean disk_is_found(const HaConfig *config, const HaConfigVm *vm, cons
     return missed && (where->node || all_online);
 }
 
+/* hactl sends no VM to a host that is being drained or evacuated, but Pacemaker recovers VMs there when it has no
+ * other, and `capacity` counts on that. */
+static gboolean last_resort_takes(const HaView *view, const HaConfigVm *vm, const char *name)
+{
+    const HaConfigNode *node = ha_config_find_node(view->config, name);
+    guint64 capacity_mib = 0, used_mib = 0;
+    if (!node || !ha_place_is_last_resort(view, node))
+        return FALSE;
+    ha_view_node_mem(view, name, &capacity_mib, &used_mib);
+    return used_mib + ha_view_vm_mem_mib(view, vm->name) <= capacity_mib &&
+           ha_place_check_recovery(view, vm->name, name, NULL) == HA_BLOCK_NONE;
+}
+
 /* For a VM that runs nowhere any host will do; one that runs elsewhere may go to those that refused it, once they can
  * take it: until then Pacemaker's bar is right. */
 static gboolean has_room(const HaView *view, const HaConfigVm *vm, const HaWhere *where)
@@ -59,11 +72,12 @@ static gboolean has_room(const HaView *view, const HaConfigVm *vm, const HaWhere
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, view);
     ha_promises_forgive(promises);
-    if (where->state == HA_VM_ABSENT)
-        return ha_place_any(view, vm->name, promises);
+    if (where->state == HA_VM_ABSENT && ha_place_any(view, vm->name, promises))
+        return TRUE;
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (ha_bar_heals(place) && ha_place_check(view, vm->name, place->node, promises, NULL, NULL) == HA_BLOCK_NONE)
+        if (ha_bar_heals(place) && (last_resort_takes(view, vm, place->node) ||
+                                       ha_place_check(view, vm->name, place->node, promises, NULL, NULL) == HA_BLOCK_NONE))
             return TRUE;
     }
     return FALSE;

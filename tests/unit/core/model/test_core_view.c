@@ -48,6 +48,35 @@ static void around_the_switch_over_there_is_one_copy(void **state)
     ha_view_free(view);
 }
 
+static void hear_sent_at(HaView *view, gint64 time_s)
+{
+    HaReport *report = ha_report_new("node2", 2);
+    report->time_s = time_s;
+    ha_view_put_report(view, report);
+}
+
+static void a_report_that_was_queued_during_a_hang_has_its_true_age(void **state)
+{
+    const gint64 ahead_s = 7200;
+    HaView *view = fixture_new(2);
+    hear_sent_at(view, view->now_s + ahead_s);
+    view->now_s += 30;
+    view->awake_ms = view->now_ms += 30000;
+    hear_sent_at(view, view->now_s + ahead_s - 28);
+    assert_null(ha_view_report(view, "node2"));
+    assert_int_equal(ha_view_last_report(view, "node2")->at_ms, view->now_ms - 28000);
+    assert_int_equal(ha_view_last_report(view, "node2")->skew_s, ahead_s);
+    hear_sent_at(view, view->now_s + ahead_s);
+    assert_non_null(ha_view_report(view, "node2"));
+
+    view->now_s += 3;
+    view->now_ms += 3000;
+    hear_sent_at(view, view->now_s); /* its clock has been corrected */
+    assert_int_equal(ha_view_last_report(view, "node2")->at_ms, view->now_ms);
+    assert_int_equal(ha_view_last_report(view, "node2")->skew_s, 0);
+    ha_view_free(view);
+}
+
 static void two_copies_are_counted(void **state)
 {
     HaView *view = fixture_new(3);
@@ -276,6 +305,7 @@ int main(void)
         cmocka_unit_test(a_fresh_report_outranks_the_history),
         cmocka_unit_test(a_migrating_vm_runs_on_its_source),
         cmocka_unit_test(around_the_switch_over_there_is_one_copy),
+        cmocka_unit_test(a_report_that_was_queued_during_a_hang_has_its_true_age),
         cmocka_unit_test(two_copies_are_counted),
         cmocka_unit_test(unknown_is_never_not_running),
         cmocka_unit_test(absent_needs_every_answer),

@@ -155,6 +155,17 @@ static void one_that_ran_elsewhere_may_go_back(void **state)
     bench_free(&bench);
 }
 
+/* Pacemaker recovers a VM on a host that is being drained when it has no other. */
+static void a_host_of_last_resort_is_tried_too(void **state)
+{
+    Bench bench = bench_refused(16000, HA_ROOM_REFUSAL "needs 512 MiB");
+    fixture_node(bench.world, "node2")->wish.kind = HA_WISH_DRAIN;
+    assert_int_equal(live(&bench, 120), 0);
+    fixture_says(bench.world, "node2", "stranger", HA_VM_RUNNING, 15000);
+    assert_int_equal(live(&bench, 8), 1);
+    bench_free(&bench);
+}
+
 static void what_is_being_started_is_left_alone(void **state)
 {
     Bench bench = bench_refused(1000, HA_ROOM_REFUSAL "needs 512 MiB");
@@ -182,6 +193,7 @@ int main(void)
         cmocka_unit_test(a_bar_goes_when_the_host_could_take_it),
         cmocka_unit_test(hosts_that_missed_its_disk_are_opened),
         cmocka_unit_test(one_that_ran_elsewhere_may_go_back),
+        cmocka_unit_test(a_host_of_last_resort_is_tried_too),
         cmocka_unit_test(what_is_being_started_is_left_alone),
         cmocka_unit_test(what_is_stopped_is_left_alone),
     };

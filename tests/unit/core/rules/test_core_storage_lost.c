@@ -405,6 +405,19 @@ static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
     bench_free(&bench);
 }
 
+static void a_pool_that_hung_at_the_last_report_still_prevents_a_migration(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_WAIT, 30);
+    g_autofree char *why = NULL;
+    nfs_hangs(&bench, FOUND_MS);
+    give_reports(&bench);
+    bench.now_ms += HA_REPORT_STALE_MS + 1;
+    give_report(&bench, "node2");
+    assert_int_equal(ha_plan_movable(ha_core_view(bench.core), "vm1", &why), HA_BLOCK_UNKNOWN);
+    assert_non_null(strstr(why, NFS " was not responding when node1 last reported"));
+    bench_free(&bench);
+}
+
 static void a_failing_probe_alone_stops_nothing(void **state)
 {
     Bench bench = bench_on_nfs(HA_STORAGE_FENCE, 30);
@@ -484,6 +497,7 @@ int main(void)
         cmocka_unit_test(a_forced_power_off_is_refused_on_saturated_storage),
         cmocka_unit_test(a_guest_is_not_powered_off_while_its_storage_is_saturated),
         cmocka_unit_test(a_hung_vm_is_a_problem_and_does_not_migrate),
+        cmocka_unit_test(a_pool_that_hung_at_the_last_report_still_prevents_a_migration),
         cmocka_unit_test(a_failing_probe_alone_stops_nothing),
         cmocka_unit_test(an_outage_for_all_stops_nothing),
         cmocka_unit_test(a_vm_that_was_idle_during_the_outage_has_the_same_time),
