@@ -109,6 +109,13 @@ static gboolean is_slow(const MigWish *wish)
     return wish->link_mbps != 0 && wish->link_mbps <= SLOW_LINK_MBPS;
 }
 
+gboolean mig_options_may_use_cores(const MigWish *wish)
+{
+    gboolean by_size = wish->mem_bytes >= PARALLEL_FROM_BYTES || wish->outgrew;
+
+    return parallel_is_safe(wish) && (is_parallel(wish->transport) || is_slow(wish) || by_size);
+}
+
 static HaTransport by_link(const MigWish *wish)
 {
     gboolean slow = is_slow(wish);

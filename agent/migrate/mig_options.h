@@ -103,6 +103,9 @@ void mig_wish_init(MigWish *wish);
  */
 HaTransport mig_options_transport(const MigWish *wish);
 
+/** mig_options_may_use_cores - could the idle cores change the transport or the number of connections? */
+gboolean mig_options_may_use_cores(const MigWish *wish);
+
 /** mig_options_may_compress - could HA_TRANSPORT_AUTO come to zstd? Only then do the dirty rate and zstd_mibps matter.
  */
 gboolean mig_options_may_compress(const MigWish *wish);

@@ -2,6 +2,7 @@
 #include "agent/migrate/mig_run.h"
 
 #include "agent/migrate/mig_check.h"
+#include "agent/migrate/mig_cores.h"
 #include "agent/migrate/mig_error.h"
 #include "agent/migrate/mig_link.h"
 #include "agent/migrate/mig_mend.h"
@@ -111,16 +112,6 @@ static MigOutcome settle(const MigRequest *request, gboolean call_succeeded, Mig
 
 /* ---- run ------------------------------------------------------------------------------------------------------ */
 
-/* getloadavg() of Debian 13 asks the kernel past /proc, where a host that shares its kernel has a number of its own. */
-static double idle_cores(void)
-{
-    g_autofree char *text = NULL;
-    double cores = g_get_num_processors();
-    double load = g_file_get_contents("/proc/loadavg", &text, NULL, NULL) ? g_ascii_strtod(text, NULL) : cores;
-
-    return MAX(cores - load, 0);
-}
-
 void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm)
 {
     g_autofree char *host = wish->stream_uri ? mig_run_host_of(wish->stream_uri) : NULL;
@@ -134,7 +125,7 @@ void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *v
     wish->mem_bytes = domain ? domain->mem_bytes : 0;
     wish->locks_memory = domain && domain->locks_memory;
     wish->has_rdma = mig_link_has_rdma();
-    wish->idle_cores = idle_cores();
+    wish->idle_cores = mig_options_may_use_cores(wish) ? mig_cores_idle() : 0;
     if (mig_options_may_compress(wish)) {
         wish->written_known = mig_host_written(local, vm, &wish->written_bytes_per_s, MIG_HOST_CALL_MS);
         wish->zstd_mibps = mig_zstd_mibps();

@@ -2,6 +2,7 @@
 ha_unit_test(mig_again ha_migrate PkgConfig::LIBVIRT)
 ha_unit_test(mig_busy ha_migrate PkgConfig::LIBVIRT)
 ha_unit_test(mig_check ha_migrate PkgConfig::LIBVIRT)
+ha_unit_test(mig_cores ha_migrate)
 ha_unit_test(mig_cut ha_migrate)
 ha_unit_test(mig_domain ha_migrate PkgConfig::LIBVIRT)
 ha_unit_test(mig_host ha_migrate)

@@ -428,6 +428,30 @@ static void zstd_is_chosen_where_the_idle_cores_outrun_the_link(void **state)
     assert_in_range(mig_zstd_mibps(), 1, G_MAXUINT16 - 1);
 }
 
+/* Measuring them takes time, which a small guest's migration would spend for nothing. */
+static void idle_cores_are_measured_whenever_they_matter(void **state G_GNUC_UNUSED)
+{
+    static const HaTransport transports[] = {
+        HA_TRANSPORT_AUTO, HA_TRANSPORT_PLAIN, HA_TRANSPORT_PARALLEL, HA_TRANSPORT_ZSTD};
+    for (guint t = 0; t < G_N_ELEMENTS(transports); t++)
+        for (guint link_mbps = 100; link_mbps <= 100000; link_mbps *= 10)
+            for (guint64 mib = 128; mib <= 1 << 20; mib *= 2) {
+                MigWish busy = {DEBIAN_13, CALM, .transport = transports[t], .encrypt = TRUE, .link_mbps = link_mbps,
+                    .mem_bytes = mib << 20};
+                MigWish idle = busy;
+                busy.idle_cores = 0;
+                idle.idle_cores = 64;
+                busy.connections = mig_options_connections(&busy);
+                idle.connections = mig_options_connections(&idle);
+                HaTransport transport = mig_options_transport(&idle);
+                gboolean parallel = transport == HA_TRANSPORT_PARALLEL || transport == HA_TRANSPORT_ZSTD;
+                if (transport != mig_options_transport(&busy) || (parallel && idle.connections != busy.connections))
+                    assert_true(mig_options_may_use_cores(&busy));
+            }
+    assert_false(mig_options_may_use_cores(
+        &(MigWish){DEBIAN_13, .transport = HA_TRANSPORT_AUTO, .link_mbps = 10000, .mem_bytes = 512 << 20}));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -439,6 +463,7 @@ int main(void)
         cmocka_unit_test(the_automatic_transport_suits_link_and_guest),
         cmocka_unit_test(a_guest_that_may_outgrow_one_encrypted_connection_gets_several),
         cmocka_unit_test(connections_follow_the_link_and_the_idle_cores),
+        cmocka_unit_test(idle_cores_are_measured_whenever_they_matter),
         cmocka_unit_test(postcopy_is_permitted_where_it_would_be_accepted),
         cmocka_unit_test(across_the_border),
     };

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/migrate/mig_cores.h"
+
+#include <string.h>
+
+#define SAMPLE_US 200000
+#define ALL_CORES "cpu "
+
+/* The columns after these count guests, whose time is in the first two as well. */
+enum { USER, NICE, SYSTEM, IDLE, IOWAIT, IRQ, SOFTIRQ, STEAL, COLUMNS };
+
+typedef struct {
+    double idle, total;
+} Ticks;
+
+static gboolean parse(const char *text, Ticks *ret_ticks)
+{
+    if (!g_str_has_prefix(text, ALL_CORES))
+        return FALSE;
+    const char *at = text + strlen(ALL_CORES);
+    *ret_ticks = (Ticks){0};
+    for (guint column = 0; column < COLUMNS; column++) {
+        char *end = NULL;
+        double ticks = (double)g_ascii_strtoull(at, &end, 10);
+        if (end == at)
+            return FALSE;
+        ret_ticks->total += ticks;
+        ret_ticks->idle += column == IDLE || column == IOWAIT ? ticks : 0;
+        at = end;
+    }
+    return TRUE;
+}
+
+double mig_cores_idle_share(const char *before, const char *after)
+{
+    Ticks first, last;
+
+    if (!parse(before, &first) || !parse(after, &last) || last.total <= first.total)
+        return 0;
+    double share = (last.idle - first.idle) / (last.total - first.total);
+    return CLAMP(share, 0, 1);
+}
+
+double mig_cores_idle(void)
+{
+    g_autofree char *before = NULL, *after = NULL;
+
+    if (!g_file_get_contents("/proc/stat", &before, NULL, NULL))
+        return 0;
+    g_usleep(SAMPLE_US);
+    if (!g_file_get_contents("/proc/stat", &after, NULL, NULL))
+        return 0;
+    return g_get_num_processors() * mig_cores_idle_share(before, after);
+}
