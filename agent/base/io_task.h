@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_task - a call that may block, in a thread of its own, with a deadline.
+ * io_task - a call that may block, in a thread that does nothing else meanwhile, with a deadline.
  *
  * libvirt's calls and a stat on a network filesystem block for as long as the other end likes, and nothing can
  * interrupt them. So the main loop never makes them: a task's thread does, and when it misses its deadline it is left
@@ -38,7 +38,7 @@ typedef struct {
 IoTask *io_task_run(const char *name, IoTaskWork work, gpointer input, GDestroyNotify input_free,
     GDestroyNotify result_free, guint timeout_ms, const IoTaskHandler *handler, gpointer data, GError **error);
 
-/** io_task_drop - no callback any more; the thread ends by itself, its result is freed. @task: nullable. */
+/** io_task_drop - no callback any more; the work ends by itself, its result is freed. @task: nullable. */
 void io_task_drop(IoTask *task);
 
 #endif

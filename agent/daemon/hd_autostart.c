@@ -3,7 +3,7 @@
 
 #include "agent/daemon/hd_definitions.h"
 
-#define AUTOSTART_MS 10000
+#define AUTOSTART_MS 30000
 
 struct HdAutostart {
     gint64 next_ms;

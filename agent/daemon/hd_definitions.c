@@ -11,6 +11,10 @@
 #include "agent/mount/io_mount.h"
 #include "agent/mount/io_mount_trust.h"
 
+#include <fcntl.h>
+#include <poll.h>
+#include <unistd.h>
+
 #define WANT_AGAIN_MS 3000
 #define PER_TURN 16u
 #define SWEEP_MS 600000
@@ -23,6 +27,7 @@ typedef struct HdDefinitions {
     guint64 epoch;      /* of the configuration that was last looked at */
     gint64 swept_ms;    /* the store was last swept; 0 never */
     GHashTable *mounts; /* the mount points of shared filesystems that were ever seen */
+    int mounts_fd;      /* the kernel signals each change of the mount table on it; -1: read the table every time */
     GHashTable *images; /* hash -> GPtrArray of char*: what its disks are based on by their headers */
 } HdDefinitions;
 
@@ -71,7 +76,8 @@ void hd_definitions_set_images(HdDaemon *daemon, const char *hash, GPtrArray *na
         tell_core(daemon, hash);
 }
 
-static gboolean has_new_mount(HdDaemon *daemon)
+/* Returns: TRUE if one is new. */
+static gboolean read_mounts(HdDaemon *daemon)
 {
     g_autofree char *table = NULL;
     gboolean found = FALSE;
@@ -79,6 +85,12 @@ static gboolean has_new_mount(HdDaemon *daemon)
     for (char **point = points; *point; point++)
         found |= g_hash_table_add(daemon->own.definitions->mounts, g_strdup(*point));
     return found;
+}
+
+static gboolean has_new_mount(HdDaemon *daemon)
+{
+    struct pollfd changes = {.fd = daemon->own.definitions->mounts_fd, .events = POLLPRI};
+    return (changes.fd < 0 || poll(&changes, 1, 0) != 0) && read_mounts(daemon);
 }
 
 static gboolean has_local_files(const HaNeeds *needs)
@@ -355,7 +367,8 @@ static void start(HdDaemon *daemon)
     own->mounts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     own->images = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     g_autoptr(GPtrArray) hashes = io_definition_store_list(daemon->store);
-    has_new_mount(daemon);
+    own->mounts_fd = open(IO_MOUNT_TABLE, O_RDONLY | O_CLOEXEC);
+    read_mounts(daemon);
     for (guint i = 0; i < hashes->len; i++)
         tell_core(daemon, hashes->pdata[i]);
 }
@@ -367,6 +380,8 @@ static void stop(HdDaemon *daemon)
     g_hash_table_unref(own->asked);
     g_ptr_array_unref(own->owed);
     g_hash_table_unref(own->mounts);
+    if (own->mounts_fd >= 0)
+        close(own->mounts_fd);
     g_hash_table_unref(own->images);
     io_definition_store_free(daemon->store);
 }

@@ -525,7 +525,7 @@ static void tick(HdDaemon *daemon)
         const HaReportVm *vm = own->vms->pdata[i];
         reads += vm->uuid && ha_config_find_vm(view->config, vm->name) && look_at_checkpoints(daemon, vm);
     }
-    if (!daemon->own.firmware->watch_source)
+    if (!daemon->own.firmware->watch_source && watch(daemon))
         daemon->own.firmware->watch_source = g_timeout_add(WATCH_MS, watch, daemon);
     sweep(daemon);
 }

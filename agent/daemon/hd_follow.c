@@ -17,8 +17,11 @@
 #include "agent/migrate/mig_qemu.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 #define FOLLOW_MS 5000
+#define SETTLE_MS 10000 /* after a change of a domain or of the CIB, ... */
+#define CALM_MS 60000   /* ... and then between two looks */
 #define STALE_MS 15000 /* a definition normally follows at the first or second attempt */
 
 /* A definition that lags behind the disks of its running VM. */
@@ -37,6 +40,8 @@ typedef struct HdFollow {
     IoDiskEvents *events;    /* nullable */
     gboolean looking, again; /* libvirt is being asked; a disk has changed since */
     gint64 next_ms;
+    gint64 looked_ms, unsettled_ms; /* when libvirt was last asked; when there last was a reason to ask it */
+    struct timespec written;        /* libvirt's directory of running domains */
 } HdFollow;
 
 static void stale_free(gpointer data)
@@ -374,14 +379,21 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
 
 static void look(gpointer data);
 
+static void unsettle(HdDaemon *daemon)
+{
+    daemon->own.follow->unsettled_ms = hd_now_ms();
+}
+
 static void on_changed(const char *domains, const GError *error, gpointer data)
 {
     HdDaemon *daemon = data;
     daemon->own.follow->looking = FALSE;
     if (daemon->own.follow->again)
         look(daemon);
-    if (error || !ha_core_leader(daemon->core)) /* libvirt's absence is reported by others */
+    if (error || !ha_core_leader(daemon->core)) { /* libvirt's absence is reported by others */
+        unsettle(daemon);
         return;
+    }
     g_auto(GStrv) lives = g_strsplit(domains, IO_LIBVIRT_XML_END, -1);
     gboolean configured = ha_core_view(daemon->core)->config != NULL;
     g_hash_table_remove_all(daemon->own.follow->differs);
@@ -405,12 +417,25 @@ static void look(gpointer data)
     if (own->looking || !daemon->quorate)
         return;
     own->looking = TRUE;
+    own->looked_ms = hd_now_ms();
     io_libvirt_changed_disks(daemon->libvirt, ST_DEFINITIONS, on_changed, daemon);
+}
+
+/* libvirt replaces a file in that directory whenever a running domain changes. */
+static gboolean is_calm(HdDaemon *daemon)
+{
+    HdFollow *own = daemon->own.follow;
+    struct stat dir = {0};
+    if (stat(MIG_QEMU_DIR, &dir) != 0 || dir.st_mtim.tv_sec != own->written.tv_sec ||
+        dir.st_mtim.tv_nsec != own->written.tv_nsec || g_hash_table_size(own->stale) || !own->events)
+        unsettle(daemon);
+    own->written = dir.st_mtim;
+    return hd_now_ms() - own->unsettled_ms >= SETTLE_MS && hd_now_ms() - own->looked_ms < CALM_MS;
 }
 
 static void tick(HdDaemon *daemon)
 {
-    if (daemon->quorate && hd_is_due(&daemon->own.follow->next_ms, FOLLOW_MS))
+    if (daemon->quorate && hd_is_due(&daemon->own.follow->next_ms, FOLLOW_MS) && !is_calm(daemon))
         look(daemon);
 }
 
@@ -436,5 +461,9 @@ static void stop(HdDaemon *daemon)
     g_clear_pointer(&daemon->own.follow->events, io_disk_events_free);
 }
 
-const HdPart hd_part_follow = {
-    .size = sizeof(HdFollow), .start = start, .stop = stop, .tick = tick, .fill_report = fill_report};
+const HdPart hd_part_follow = {.size = sizeof(HdFollow),
+    .start = start,
+    .stop = stop,
+    .tick = tick,
+    .config_changed = unsettle,
+    .fill_report = fill_report};

@@ -11,6 +11,7 @@
  */
 #include "agent/daemon/hd_daemon.h"
 
+#include "agent/base/io_every.h"
 #include "agent/core/storage/ha_hang.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/base/io_task.h"
@@ -317,7 +318,7 @@ static void start(HdDaemon *daemon)
 
     hang->daemon = daemon;
     hang->watches = g_ptr_array_new_with_free_func(watch_free);
-    hang->source = g_timeout_add(STEP_MS, on_step, hang);
+    hang->source = io_every(STEP_MS, on_step, hang);
 }
 
 /* The marks stay, and expire. */

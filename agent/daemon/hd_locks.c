@@ -3,6 +3,7 @@
  * tell the resource agent which lost hosts hold locks (ha_leases.h). */
 #include "agent/daemon/hd_daemon.h"
 
+#include "agent/base/io_every.h"
 #include "agent/core/ha_leases.h"
 #include "agent/core/rules/ha_lock_wait.h"
 #include "agent/core/util/ha_sorted.h"
@@ -141,7 +142,7 @@ static void start(HdDaemon *daemon)
     HdLocks *locks = daemon->own.locks;
     locks->daemon = daemon;
     locks->watches = g_ptr_array_new_with_free_func(watch_free);
-    locks->source = g_timeout_add(PERIOD_MS, on_period, locks);
+    locks->source = io_every(PERIOD_MS, on_period, locks);
 }
 
 static void stop(HdDaemon *daemon)

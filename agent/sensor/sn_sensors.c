@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/base/io_every.h"
 #include "agent/core/model/ha_alert.h"
 #include "agent/sensor/sn_sensor.h"
 
@@ -193,7 +194,7 @@ void sn_sensor_ask_live(const SnSensor *sensor)
 static gboolean on_first(gpointer data)
 {
     SnSensor *sensor = data;
-    sensor->source = g_timeout_add(sensor->class->period_ms / sensor->owner->quicker, on_period, sensor);
+    sensor->source = io_every(sensor->class->period_ms / sensor->owner->quicker, on_period, sensor);
     on_period(sensor);
     return G_SOURCE_REMOVE;
 }

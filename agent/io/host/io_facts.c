@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_facts.h"
 
+#include "agent/base/io_every.h"
 #include "agent/base/io_task.h"
 
 typedef struct {
@@ -50,13 +51,13 @@ static void know(Look *look, GPtrArray *found)
 
 static gboolean begin(gpointer data);
 
-/* Each look keeps to a moment of its own within the second. A dozen of them connect to corosync, which serves them with
- * real-time priority: all at once, they would keep guests from a CPU for 50 ms. */
+/* Looks with the same period keep to different seconds. Several connect to corosync, which serves them with real-time
+ * priority: all at once, they would keep guests from a CPU for 50 ms. */
 static void wait_for_next(Look *look, guint at_most_ms)
 {
     guint wait_ms = MIN(look->look->every_s * 1000 - look->early_ms, at_most_ms);
     look->task = NULL;
-    look->source = g_timeout_add(look->stale ? 0 : wait_ms, begin, look);
+    look->source = io_every(look->stale ? 0 : wait_ms, begin, look);
     look->early_ms = 0;
 }
 
@@ -114,7 +115,8 @@ IoFacts *io_facts_new(
     IoFacts *facts = g_new0(IoFacts, 1);
     *facts = (IoFacts){.looks = g_new0(Look, n), .n = n, .overdue_ms = overdue_ms, .changed = changed, .data = data};
     for (guint i = 0; i < n; i++) {
-        facts->looks[i] = (Look){.facts = facts, .look = &looks[i], .found = ha_facts_new(), .early_ms = i * 1000 / n};
+        facts->looks[i] =
+            (Look){.facts = facts, .look = &looks[i], .found = ha_facts_new(), .early_ms = i % looks[i].every_s * 1000};
         begin(&facts->looks[i]);
     }
     return facts;

@@ -7,9 +7,8 @@
 #include "agent/mount/io_mount_cache.h"
 #include "agent/state/st_file.h"
 
-void io_gluster_look(GPtrArray *facts)
+static void find(const char *table, GPtrArray *facts)
 {
-    g_autofree char *table = st_file_read(IO_MOUNT_TABLE);
     g_auto(GStrv) points = io_mount_shared_points(table ? table : "");
 
     for (char **point = points; *point; point++) {
@@ -18,4 +17,17 @@ void io_gluster_look(GPtrArray *facts)
         if ((caching || unknown) && !ha_facts_find(facts, HA_GROUND_GLUSTER, *point))
             g_ptr_array_add(facts, ha_fact_new(HA_GROUND_GLUSTER, *point, type, unknown));
     }
+}
+
+/* Finding a mount's client reads all of /proc. Its options cannot change while the mount stays. */
+void io_gluster_look(GPtrArray *facts)
+{
+    static char *harmless; /* the last table without findings; one look at a time */
+    g_autofree char *table = st_file_read(IO_MOUNT_TABLE);
+
+    if (g_strcmp0(table, harmless) == 0)
+        return;
+    find(table, facts);
+    g_free(harmless);
+    harmless = facts->len ? NULL : g_steal_pointer(&table);
 }

@@ -112,6 +112,11 @@ static guint64 arc_bytes(const char *text, const char *key)
     return row && g_ascii_strtoull(row + strlen(key), &value, 10) ? g_ascii_strtoull(value, NULL, 10) : 0;
 }
 
+static gboolean has_no_huge_pages(const char *meminfo)
+{
+    return strstr(meminfo, "\nHugetlb:") && meminfo_bytes(meminfo, "\nHugetlb:") == 0;
+}
+
 /* ZFS gives its cache back under pressure, but the kernel does not count it as available. */
 static guint64 zfs_cache_bytes(const IoHost *host)
 {
@@ -140,7 +145,7 @@ static gboolean fill_memory(IoHost *host, HaReport *report, GError **error)
     report->swapped_bytes = swap - MIN(swap_free, swap);
     g_autofree char *sys = g_strconcat(host->root, "/sys", NULL);
     guint64 reserve = host->reserve_bytes ? host->reserve_bytes : ha_report_reserve_default(total);
-    report->mem_reserve_bytes = MIN(reserve + io_pages_free_bytes(sys), total);
+    report->mem_reserve_bytes = MIN(reserve + (has_no_huge_pages(text) ? 0 : io_pages_free_bytes(sys)), total);
     return TRUE;
 }
 

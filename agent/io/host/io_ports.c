@@ -54,9 +54,22 @@ static void mark(const char *root, const char *file, IoPortRange range, gboolean
     }
 }
 
+/* "TCP: inuse 7 orphan 0 ...". Returns: G_MAXUINT16 if the kernel does not say. */
+static guint64 sockets_in(const char *root, const char *file, const char *key)
+{
+    g_autofree char *path = g_strconcat(root, file, NULL), *text = NULL;
+    const char *at = g_file_get_contents(path, &text, NULL, NULL) ? strstr(text, key) : NULL;
+    return at ? g_ascii_strtoull(at + strlen(key), NULL, 10) : G_MAXUINT16;
+}
+
+/* The kernel lists the sockets by walking a table that grows with the host's memory, so their number comes first. */
 gboolean io_ports_are_free(const char *root, IoPortRange range)
 {
     guint n = (guint)range.last - range.first + 1;
+    if (sockets_in(root, "/proc/net/sockstat", "TCP: inuse ") +
+            sockets_in(root, "/proc/net/sockstat6", "TCP6: inuse ") <
+        n)
+        return TRUE;
     g_autofree gboolean *taken = g_new0(gboolean, n);
     mark(root, "/proc/net/tcp", range, taken);
     mark(root, "/proc/net/tcp6", range, taken);
@@ -165,8 +178,10 @@ static void knock_at_members(GPtrArray *facts, guint16 port)
         knocks[n++].host = host;
     }
     io_ports_knock(knocks, n, port, IO_PORTS_KNOCK_MS);
-    g_autoptr(IoCmap) after = io_cmap_read(NULL);
+    g_autoptr(IoCmap) after = NULL;
     for (guint i = 0; i < n; i++) {
+        if (knocks[i].why && !after)
+            after = io_cmap_read(NULL);
         if (knocks[i].why && is_member(after, names[i]))
             g_ptr_array_add(facts, ha_fact_new(HA_GROUND_PORTS, names[i], knocks[i].why, 0));
         g_free(knocks[i].why);

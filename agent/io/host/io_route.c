@@ -4,6 +4,7 @@
 #include "agent/core/ground/ha_ground_route.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/util/ha_subnet.h"
+#include "agent/io/corosync/io_recent.h"
 #include "agent/local/io_cmap.h"
 #include "agent/local/io_conf.h"
 #include "agent/migrate/mig_link.h"
@@ -56,17 +57,34 @@ char *io_route_address(const char *subnet)
     return find_address(subnet, NULL);
 }
 
-/* Returns: (transfer full) the interface through which the first other host is reached; NULL: it can't be told. */
-static char *cluster_card(void)
+/* Returns: (transfer full), nullable. */
+static char *first_peer_address(void)
 {
     g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
 
     for (guint i = 0; cmap && i < cmap->nodes->len; i++) {
         const IoCmapNode *node = cmap->nodes->pdata[i];
         if (node->node_id != cmap->self_id && node->address)
-            return mig_link_to(node->address);
+            return g_strdup(node->address);
     }
     return NULL;
+}
+
+/* Returns: (transfer full) the interface through which the first other host is reached; NULL: it can't be told. */
+static char *cluster_card(void)
+{
+    static GMutex lock;
+    static IoRecent recent;
+    static char *known;
+
+    g_mutex_lock(&lock);
+    if (!io_recent_holds(&recent) || known == NULL) {
+        g_free(known);
+        known = first_peer_address();
+    }
+    g_autofree char *address = g_strdup(known);
+    g_mutex_unlock(&lock);
+    return address ? mig_link_to(address) : NULL;
 }
 
 GStrv io_route_addressed(void)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_sbd.h"
 
+#include "agent/io/corosync/io_recent.h"
 #include "agent/setup/su_sbd.h"
 
 #include <corosync/cmap.h>
@@ -33,9 +34,13 @@ HaRing io_sbd_ring(void)
 
 void io_sbd_look(GPtrArray *facts)
 {
+    static IoRecent recent; /* one look at a time */
+    static HaRing ring;
+    if (!io_recent_holds(&recent) || !ring.token_ms)
+        ring = io_sbd_ring();
     g_autoptr(SuSbd) own = su_sbd_read("");
     const HaSbd sbd = {
-        .ring = io_sbd_ring(),
+        .ring = ring,
         .enabled = own->enabled,
         .runs = own->pid != 0,
         .timeout_s = own->timeout_s,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/libvirt/io_libvirt.h"
 
+#include "agent/base/io_every.h"
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/io/libvirt/io_cpu.h"
@@ -502,7 +503,7 @@ IoLibvirt *io_libvirt_new(const IoLibvirtOptions *options, const IoLibvirtHandle
     io->ends = g_ptr_array_new_with_free_func((GDestroyNotify)ha_report_end_free);
     io->reboots = io_libvirt_reboots_new();
     io->requests = g_ptr_array_new();
-    io->period_source = g_timeout_add(options->sample_ms, on_period, io);
+    io->period_source = io_every(options->sample_ms, on_period, io);
     io->soon_source = g_idle_add(on_soon, io);
     return io;
 }

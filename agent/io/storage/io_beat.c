@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_beat.h"
 
+#include "agent/base/io_every.h"
 #include "agent/probe/io_child.h"
 
 #include <errno.h>
@@ -226,7 +227,7 @@ IoBeats *io_beats_new(const char *self, guint32 self_id, guint period_ms, IoBeat
     beats->data = data;
     beats->places = g_ptr_array_new_with_free_func(place_free);
     beats->lost = g_ptr_array_new_with_free_func((GDestroyNotify)ha_member_free);
-    beats->source = g_timeout_add(period_ms, on_period, beats);
+    beats->source = io_every(period_ms, on_period, beats);
     return beats;
 }
 

@@ -121,12 +121,38 @@ static void test_dropped(void **state)
     assert_int_equal(n_input_freed, 1);
 }
 
+static gpointer work_at_once(gpointer input)
+{
+    return g_strdup("done");
+}
+
+/* Threads are used again, but never one that still hangs. */
+static void test_hanging_tasks_hold_up_no_other(void **state)
+{
+    const int hanging = 10;
+    IoTask *tasks[10];
+
+    for (int round = 0; round < 2; round++) {
+        g_atomic_int_set(&gate, 0);
+        g_clear_pointer(&result_seen, g_free);
+        for (int i = 0; i < hanging; i++)
+            tasks[i] = io_task_run("hangs", work, "input", NULL, g_free, 600000, &handler, NULL, NULL);
+        assert_non_null(io_task_run("quick", work_at_once, NULL, NULL, g_free, 600000, &handler, NULL, NULL));
+        assert_true(io_loop_until(has_result, 20000));
+        assert_string_equal(result_seen, "done");
+        for (int i = 0; i < hanging; i++)
+            io_task_drop(tasks[i]);
+        g_atomic_int_set(&gate, 1);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_in_time, setup, teardown),
         cmocka_unit_test_setup_teardown(test_overdue_then_returned, setup, teardown),
         cmocka_unit_test_setup_teardown(test_dropped, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_hanging_tasks_hold_up_no_other, setup, teardown),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

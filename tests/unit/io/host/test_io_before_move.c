@@ -88,6 +88,11 @@ static void ports_are_free_or_not(void **state)
         HEAD
         "   0: 00000000000000000000000000000000:C351 00000000000000000000000000000000:0000 0A 00000000:00000000\n");
     assert_false(io_ports_are_free(root, range));
+    put(root, "/proc/net/sockstat", "sockets: used 90\nTCP: inuse 1 orphan 0 tw 1 alloc 2 mem 1\n");
+    put(root, "/proc/net/sockstat6", "TCP6: inuse 1\n");
+    assert_false(io_ports_are_free(root, range));
+    put(root, "/proc/net/sockstat6", "TCP6: inuse 0\n");
+    assert_true(io_ports_are_free(root, range)); /* fewer sockets than ports */
     put(root, "/etc/libvirt/qemu.conf", "migration_port_min = 50001\nmigration_port_max = 50000\n");
     assert_int_equal(io_ports_range(root).first, 49152); /* libvirt does not start with that */
 }
