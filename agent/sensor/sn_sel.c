@@ -157,32 +157,55 @@ static gboolean take_line(Own *own, const char *line)
     return TRUE;
 }
 
-/* The answer ends with "Supported Cmds"; what counts of it are the number of entries and the times. */
-static void on_line(GObject *source, GAsyncResult *result, gpointer data)
+static gboolean has_line(GDataInputStream *lines)
 {
-    g_autoptr(GError) error = NULL;
-    g_autofree char *raw = g_data_input_stream_read_line_finish(G_DATA_INPUT_STREAM(source), result, NULL, &error);
-    g_autofree char *line = raw ? g_utf8_make_valid(raw, -1) : NULL; /* a panic's text may have any byte */
-    if (g_error_matches(error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-        return; /* the sensor may be gone */
-    SnSensor *sensor = data;
+    gsize n = 0;
+    const char *text = g_buffered_input_stream_peek_buffer(G_BUFFERED_INPUT_STREAM(lines), &n);
+    return n && memchr(text, '\n', n);
+}
+
+/* @raw: NULL at the end of the output. Returns: FALSE if the process was given up. */
+static gboolean take_output(SnSensor *sensor, const char *raw)
+{
     Own *own = sensor->own;
+    g_autofree char *line = raw ? g_utf8_make_valid(raw, -1) : NULL; /* a panic's text may have any byte */
     if (!line) {
         give_up(sensor, own->answer->len ? own->answer->str : "ipmitool exited unexpectedly");
-        return;
+        return FALSE;
     }
     g_autofree char *rejected = strchr(line, '|') ? NULL : sn_bmc_rejected(sensor, line);
     if (rejected || !take_line(own, line)) {
         give_up(sensor, rejected ? rejected : line);
-        return;
+        return FALSE;
     }
     if (strcmp(line, SN_BMC_LOGGED_IN) == 0) { /* the session that answers begins only now */
         g_clear_handle_id(&own->timer, g_source_remove);
         own->timer = g_timeout_add(ANSWER_MS, on_timeout, sensor);
     }
-    read_line(sensor);
-    if (g_str_has_prefix(line, "Supported Cmds"))
-        on_answer(sensor);
+    return TRUE;
+}
+
+/* The answer ends with "Supported Cmds"; what counts of it are the number of entries and the times. Lines that have
+ * arrived already are taken at once, which cannot block. */
+static void on_line(GObject *source, GAsyncResult *result, gpointer data)
+{
+    GDataInputStream *lines = G_DATA_INPUT_STREAM(source);
+    g_autoptr(GError) error = NULL;
+    g_autofree char *raw = g_data_input_stream_read_line_finish(lines, result, NULL, &error);
+    if (g_error_matches(error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
+        return; /* the sensor may be gone */
+    SnSensor *sensor = data;
+    while (take_output(sensor, raw)) {
+        gboolean last = g_str_has_prefix(raw, "Supported Cmds");
+        if (last || !has_line(lines)) {
+            read_line(sensor);
+            if (last)
+                on_answer(sensor);
+            return;
+        }
+        g_free(raw);
+        raw = g_data_input_stream_read_line(lines, NULL, NULL, NULL);
+    }
 }
 
 static void read_line(SnSensor *sensor)
