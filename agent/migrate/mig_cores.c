@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#define SAMPLE_US 200000
+#define SAMPLE_US 100000
+#define SAMPLES_MAX 7U /* the /proc/stat of a container may advance in steps */
 #define ALL_CORES "cpu "
 
 /* The columns after these count guests, whose time is in the first two as well. */
@@ -47,8 +48,11 @@ double mig_cores_idle(void)
 
     if (!g_file_get_contents("/proc/stat", &before, NULL, NULL))
         return 0;
-    g_usleep(SAMPLE_US);
-    if (!g_file_get_contents("/proc/stat", &after, NULL, NULL))
-        return 0;
+    for (guint i = 0; i < SAMPLES_MAX && (!after || g_str_equal(before, after)); i++) {
+        g_clear_pointer(&after, g_free);
+        g_usleep(SAMPLE_US);
+        if (!g_file_get_contents("/proc/stat", &after, NULL, NULL))
+            return 0;
+    }
     return g_get_num_processors() * mig_cores_idle_share(before, after);
 }

@@ -10,5 +10,5 @@
 /** mig_cores_idle_share - Returns: 0 to 1, between two readings of /proc/stat; 0 if they cannot be compared. */
 double mig_cores_idle_share(const char *before, const char *after);
 
-/** mig_cores_idle - measure it, which blocks for a fifth of a second. Returns: 0 if it could not be measured. */
+/** mig_cores_idle - measure it, which blocks for a tenth of a second. Returns: 0 if it could not be measured. */
 double mig_cores_idle(void);
