@@ -38,9 +38,14 @@ group_of() {
         echo "$(host_group "$1")/machine.slice"
     fi
 }
+# The kernel counts cached pages that no process maps as available. Here those are the pages that it has read ahead in the guests' files.
+unmapped_bytes() { # GROUP
+    awk '$1 == "cache" || $1 == "file" { n += $2 } $1 ~ /^(shmem|mapped_file|file_mapped)$/ { n -= $2 } END { printf "%.0f\n", (n > 0 ? n : 0) }' "$1/memory.stat"
+}
 write_meminfo() { # HOST GROUP. In place, because the file is mounted.
     local used
     if [[ $V1 ]]; then read -r used <"$2/memory.usage_in_bytes"; else read -r used <"$2/memory.current"; fi
+    used=$((used - $(unmapped_bytes "$2")))
     printf 'MemTotal: %10d kB\nMemAvailable: %10d kB\n' $((HOST_MIB << 10)) $(((HOST_MIB << 10) - (used >> 10))) 1<>"$LAB_DIR/disk/shared/meminfo-$1"
 }
 limit_memory() { # HOST
@@ -77,7 +82,7 @@ grow_service() { # HOST
     group=$(group_of "$1")
     on "$1" sync --file-system "$RAM"
     mib=$(awk '/^MemAvailable/ { print int($2 / 1024) }' "$LAB_DIR/disk/shared/meminfo-$1")
-    mib=$((mib + SHORT_MIB + $(awk '$1 == "cache" || $1 == "file" { print int($2 / 1048576) }' "$group/memory.stat") - FILL_MIB))
+    mib=$((mib + SHORT_MIB + $(awk '$1 == "mapped_file" || $1 == "file_mapped" { print int($2 / 1048576) }' "$group/memory.stat") - FILL_MIB))
     mkdir -p "$group/service" "$LAB_DIR/disk/service"
     mount -t tmpfs -o "size=${HOST_MIB}m" tmpfs "$LAB_DIR/disk/service"
     (echo "$BASHPID" >"$group/service/cgroup.procs" && exec fallocate -l "${mib}M" "$LAB_DIR/disk/service/memory")

@@ -43,7 +43,7 @@ say "vm3 has returned live after the delay"
 
 on "$(leader)" systemctl restart hactld
 await_rejoined
-sleep $((DELAY_S + 15))
+sleep $((DELAY_S + 15)) # the span in which a failback would begin
 is_on vm4 node2 || fail "failback has undone an admin's migration"
 explains vm4 'an admin has migrated vm4 to node2'
 placed || fail "the admin's migration is not recorded"
