@@ -22,7 +22,7 @@
 #define FOLLOW_MS 5000
 #define SETTLE_MS 10000 /* after a change of a domain or of the CIB, ... */
 #define CALM_MS 60000   /* ... and then between two looks */
-#define STALE_MS 15000 /* a definition normally follows at the first or second attempt */
+#define STALE_MS 15000  /* a definition normally follows at the first or second attempt */
 
 /* A definition that lags behind the disks of its running VM. */
 typedef struct {

@@ -76,8 +76,9 @@ static gboolean has_room(const HaView *view, const HaConfigVm *vm, const HaWhere
         return TRUE;
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (ha_bar_heals(place) && (last_resort_takes(view, vm, place->node) ||
-                                       ha_place_check(view, vm->name, place->node, promises, NULL, NULL) == HA_BLOCK_NONE))
+        if (ha_bar_heals(place) &&
+            (last_resort_takes(view, vm, place->node) ||
+                ha_place_check(view, vm->name, place->node, promises, NULL, NULL) == HA_BLOCK_NONE))
             return TRUE;
     }
     return FALSE;
