@@ -192,16 +192,6 @@ guint64 ha_failovers_age_ms(const HaFailovers *failovers, const HaNote *note, gi
     return failover ? (guint64)MAX(now_unix_ms - failover->heard_ms, 1) : 0;
 }
 
-void ha_failovers_adopt_clock(HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms)
-{
-    HaFailover *failover = begun_by(failovers, note);
-    if (!failover || !note->age_ms)
-        return;
-    gint64 senders_ms = failover->heard_ms + (gint64)note->age_ms;
-    if (ABS(now_unix_ms - senders_ms) >= DELIVERY_MS)
-        shift_all(failover, now_unix_ms - senders_ms);
-}
-
 /* ---- what notes say ---- */
 
 /* A later note may come from another leader, or from a clock that was set. Its duration holds on any clock. */
@@ -210,10 +200,15 @@ static gint64 time_of(const HaFailover *failover, const HaNote *note)
     return failover->heard_ms + (gint64)MIN(note->value, G_MAXUINT32);
 }
 
+static gint64 heard_ms_of(const HaNote *begun)
+{
+    return begun->at_ms - (gint64)MIN(begun->value, (guint64)MAX(begun->at_ms, 0));
+}
+
 static void learn_begun(HaFailovers *failovers, const HaNote *note)
 {
     HaFailover *failover = ha_failovers_open(failovers, note->node);
-    gint64 heard_ms = note->at_ms - (gint64)MIN(note->value, (guint64)MAX(note->at_ms, 0));
+    gint64 heard_ms = heard_ms_of(note);
     if (!failover || failover->id)
         failover = ha_failovers_suspect(failovers, note->node, heard_ms, note->at_ms);
     failover->id = note->id;
@@ -307,4 +302,20 @@ void ha_failovers_learn(HaFailovers *failovers, const HaNote *note)
     default:
         break;
     }
+}
+
+/* What this host has observed by itself is by its own clock, and must come out unchanged. */
+void ha_failovers_hear(HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms)
+{
+    gboolean dated = note->kind == HA_NOTE_FAILOVER_BEGUN && note->node && note->age_ms;
+    gint64 ahead_ms = dated ? now_unix_ms - heard_ms_of(note) - (gint64)note->age_ms : 0;
+    gboolean differs = ABS(ahead_ms) >= DELIVERY_MS;
+    HaFailover *suspected = differs && !begun_by(failovers, note) ? ha_failovers_open(failovers, note->node) : NULL;
+    if (suspected && !suspected->id)
+        shift_all(suspected, -ahead_ms);
+    ha_failovers_learn(failovers, note);
+    HaFailover *failover = dated ? begun_by(failovers, note) : NULL;
+    gint64 by_ms = failover ? now_unix_ms - failover->heard_ms - (gint64)note->age_ms : 0;
+    if (ABS(by_ms) >= DELIVERY_MS)
+        shift_all(failover, by_ms);
 }

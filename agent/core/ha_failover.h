@@ -79,9 +79,9 @@ void ha_failovers_learn(HaFailovers *failovers, const HaNote *note);
  * @clock_ms: Unix time less monotonic time. */
 void ha_failovers_follow_clock(HaFailovers *failovers, gint64 clock_ms);
 
-/** ha_failovers_adopt_clock - convert the record that @note, just received and learned, has begun to this host's clock.
+/** ha_failovers_hear - learn @note, just received, and convert the record that it begins to this host's clock.
  * That takes HaNote.age_ms, which hosts before 1.1 do not send. */
-void ha_failovers_adopt_clock(HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms);
+void ha_failovers_hear(HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms);
 
 /** ha_failovers_age_ms - HaNote.age_ms for repeating @note. */
 guint64 ha_failovers_age_ms(const HaFailovers *failovers, const HaNote *note, gint64 now_unix_ms);

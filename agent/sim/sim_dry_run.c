@@ -96,7 +96,8 @@ static void judge(Sim *sim, const HaCore *core, const Asked *asked, const char *
 {
     const char *command = ha_request_row(asked->request->kind)->command;
     gboolean changed = (balances(asked->request->kind) && note_follows(sim, core, HA_NOTE_MOVE_FAILED)) ||
-                       note_follows(sim, core, HA_NOTE_FAILOVER_DONE);
+                       note_follows(sim, core, HA_NOTE_FAILOVER_DONE) ||
+                       note_follows(sim, core, HA_NOTE_FAILOVER_PARTIAL);
     if (refusal && !changed && dry_run(core, asked->request) == VERDICT_ACCEPTED)
         sim_fail(sim, SIM_UNTRUE, "the dry run of 'hactl %s' shows no obstacle, but the request is refused: %s",
             command, refusal);

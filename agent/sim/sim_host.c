@@ -135,6 +135,8 @@ gboolean sim_host_start(Sim *sim, guint node, guint vm)
     return TRUE;
 }
 
+static void job_ends(Sim *sim, guint vm, const char *failure);
+
 void sim_host_stop(Sim *sim, guint node, guint vm)
 {
     SimVm *self = &sim->vms[vm];
@@ -150,6 +152,8 @@ void sim_host_stop(Sim *sim, guint node, guint vm)
     self->excused = TRUE;
     self->down_since_ms = sim->now_ms;
     set_domain(sim, node, vm, HA_VM_ABSENT);
+    if (self->job && self->job_from == node) /* the rest of its memory is gone */
+        job_ends(sim, vm, "operation failed: domain is not running; " HA_NOTE_NOWHERE);
 }
 
 void sim_host_crash(Sim *sim, guint vm)

@@ -329,8 +329,7 @@ static void take_note(HaCore *core, const HaNote *note)
     core->term_seen = MAX(core->term_seen, ha_note_term(note->id));
     if (!ha_memory_learn(core->memory, note, core->view->now_ms))
         return;
-    ha_failovers_learn(core->failovers, note);
-    ha_failovers_adopt_clock(core->failovers, note, core->view->now_unix_ms);
+    ha_failovers_hear(core->failovers, note, core->view->now_unix_ms);
     if (note->kind == HA_NOTE_LEADER && note->node && strcmp(note->node, core->view->self) != 0)
         follow(core, note->node);
 }

@@ -158,10 +158,7 @@ static GPtrArray *make_room(
         made->wave = room->len + 1;
         g_ptr_array_add(room, made);
     }
-    if (room->len)
-        return room;
-    g_ptr_array_unref(room);
-    return NULL;
+    return room;
 }
 
 static HaCluster *cluster_leaving(const HaView *view, const HaLimits *limits, const char *node, guint32 *ret_leaving)
@@ -291,7 +288,7 @@ static gboolean has_affinities(const HaConfig *config)
     return FALSE;
 }
 
-/* @helpers: release_helpers too. */
+/* A unit may only need the target that a single VM has taken: then nobody else moves. @helpers: release_helpers too. */
 static GPtrArray *try_released(const HaView *view, const HaLimits *limits, const HaRoomSought *sought, gboolean helpers)
 {
     guint32 leaving = 0;
@@ -302,6 +299,8 @@ static GPtrArray *try_released(const HaView *view, const HaLimits *limits, const
     g_autoptr(GArray) none = g_array_new(FALSE, FALSE, sizeof(HaSolveMove));
     g_autoptr(GHashTable) aims = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     g_autoptr(GPtrArray) room = released ? make_room(cluster, limits, leaving, none, aims) : NULL;
+    if (room && !room->len && helpers)
+        return NULL;
     return room && is_in_order(view, room) && sought->helps(room, aims, helpers, sought->data) ? g_steal_pointer(&room)
                                                                                                : NULL;
 }
@@ -395,7 +394,8 @@ static GPtrArray *try_clearing(const HaView *view, const HaLimits *limits, const
     if (cluster && helpers)
         release_helpers(cluster, leaving);
     g_autoptr(GPtrArray) room = cluster ? make_room(cluster, limits, leaving, evicted, aims) : NULL;
-    return room && (!evicted->len || is_in_order(view, room)) && sought->helps(room, aims, evicted->len > 0, sought->data)
+    return room && room->len && (!evicted->len || is_in_order(view, room)) &&
+                   sought->helps(room, aims, evicted->len > 0, sought->data)
                ? g_steal_pointer(&room)
                : NULL;
 }

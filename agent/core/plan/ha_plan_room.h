@@ -17,8 +17,8 @@ typedef struct {
 /**
  * ha_plan_room - what has to move elsewhere before the node's VMs fit. Memory and rules count, load does not. VMs
  * whose group is never balanced stay.
- * Returns: (transfer full) HaPlanMove*, of reason balance, in order, each in a wave of its own from 1 on; NULL when
- * nothing helps.
+ * Returns: (transfer full) HaPlanMove*, of reason balance, in order, each in a wave of its own from 1 on; empty when
+ * other targets for the node's own VMs are enough; NULL when nothing helps.
  */
 GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const HaRoomSought *sought);
 

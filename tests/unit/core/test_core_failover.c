@@ -52,6 +52,27 @@ static void durations_survive_a_clock_that_is_set(void **state)
     }
 }
 
+static void own_observations_survive_a_leader_with_another_clock(void **state)
+{
+    const gint64 heard_ms = 5000000;
+    for (gint64 by_ms = -900000; by_ms <= 900000; by_ms += 1800000) {
+        HaFailovers *failovers = ha_failovers_new();
+        HaFailover *failover = ha_failovers_suspect(failovers, "node3", heard_ms, heard_ms + 2000);
+        ha_failover_vm(failover, "vm1")->recovered_ms = heard_ms + 6000;
+        HaNote *note = ha_note_new(HA_NOTE_FAILOVER_BEGUN);
+        note->id = 1;
+        note->node = g_strdup("node3");
+        note->text = g_strdup("vm2");
+        note->at_ms = heard_ms + by_ms + 8000;
+        note->value = note->age_ms = 8000;
+        ha_failovers_hear(failovers, note, heard_ms + 8000);
+        assert_int_equal(failover->heard_ms, heard_ms);
+        assert_int_equal(ha_failover_vm(failover, "vm1")->recovered_ms, heard_ms + 6000);
+        ha_note_free(note);
+        ha_failovers_free(failovers);
+    }
+}
+
 /* Pacemaker's history lacks it, as after an election. */
 static void a_vm_that_was_paused_is_lost_with_its_host(void **state)
 {
@@ -673,6 +694,7 @@ int main(void)
         cmocka_unit_test(a_failed_start_on_the_host_that_is_back_is_no_recovery),
         cmocka_unit_test(a_host_that_has_rebooted_did_not_just_return),
         cmocka_unit_test(a_recovery_is_judged_anew_until_it_is_reported),
+        cmocka_unit_test(own_observations_survive_a_leader_with_another_clock),
         cmocka_unit_test(a_host_that_is_lost_again_has_a_second_failover),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -187,6 +187,25 @@ static void soft_together_stays_together(void **state)
     ha_view_free(view);
 }
 
+/* By itself it would choose node3, which then has no room for the group. */
+static void a_single_vm_leaves_the_only_target_of_a_group_free(void **state)
+{
+    HaGroup *web;
+    HaView *view = view_web(&web);
+    web->affinity = HA_AFFINITY_TOGETHER;
+    web->affinity_strength = HA_RULE_HARD;
+    fixture_add(view, "big", "node1", 1024);
+    fixture_node(view, "node2")->mem_mib = 1100;
+    fixture_node(view, "node3")->mem_mib = 2000;
+    fixture_node(view, "node4")->state = HA_NODE_OFFLINE;
+    g_autoptr(HaPlan) plan = drain(view);
+    assert_int_equal(plan->n_blocked, 0);
+    assert_int_equal(plan->moves->len, 4);
+    assert_string_equal(move_of(plan, "big")->to, "node2");
+    assert_string_equal(move_of(plan, "web1")->to, "node3");
+    ha_view_free(view);
+}
+
 /* node2 has room for one of them, node3 for all three. */
 static void hard_together_moves_as_one(void **state)
 {
@@ -348,6 +367,7 @@ int main(void)
         cmocka_unit_test(hard_only_on_limits),
         cmocka_unit_test(soft_rules_yield_to_memory),
         cmocka_unit_test(soft_together_stays_together),
+        cmocka_unit_test(a_single_vm_leaves_the_only_target_of_a_group_free),
         cmocka_unit_test(hard_together_moves_as_one),
         cmocka_unit_test(hard_together_is_not_parted),
         cmocka_unit_test(hard_together_goes_where_all_can),
