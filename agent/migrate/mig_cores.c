@@ -5,6 +5,7 @@
 
 #define SAMPLE_US 100000
 #define SAMPLES_MAX 7U /* the /proc/stat of a container may advance in steps */
+#define PLENTY 8.0     /* no migration uses more cores */
 #define ALL_CORES "cpu "
 
 /* The columns after these count guests, whose time is in the first two as well. */
@@ -42,7 +43,7 @@ double mig_cores_idle_share(const char *before, const char *after)
     return CLAMP(share, 0, 1);
 }
 
-double mig_cores_idle(void)
+static double idle_now(void)
 {
     g_autofree char *before = NULL, *after = NULL;
 
@@ -55,4 +56,21 @@ double mig_cores_idle(void)
             return 0;
     }
     return g_get_num_processors() * mig_cores_idle_share(before, after);
+}
+
+/* getloadavg() of Debian 13 asks the kernel past /proc, where a host that shares its kernel has a number of its own. */
+static double idle_lately(void)
+{
+    g_autofree char *text = NULL;
+
+    if (!g_file_get_contents("/proc/loadavg", &text, NULL, NULL))
+        return 0;
+    return g_get_num_processors() - g_ascii_strtod(text, NULL);
+}
+
+double mig_cores_idle(void)
+{
+    double lately = idle_lately(), now = lately < PLENTY ? idle_now() : 0;
+
+    return MAX(lately, now);
 }
