@@ -51,7 +51,7 @@ static void know(Look *look, GPtrArray *found)
 
 static gboolean begin(gpointer data);
 
-/* Looks with the same period keep to different seconds. Several connect to corosync, which serves them with real-time
+/* The looks are spread over the seconds of a period. Several connect to corosync, which serves them with real-time
  * priority: all at once, they would keep guests from a CPU for 50 ms. */
 static void wait_for_next(Look *look, guint at_most_ms)
 {

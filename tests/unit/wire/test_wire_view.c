@@ -468,7 +468,7 @@ static gdouble build_us(const HaCore *core, guint vms)
     return (gdouble)(clock() - since) * G_USEC_PER_SEC / CLOCKS_PER_SEC / BIG_VMS;
 }
 
-/* With 32 times the VMs, each costs two or three times as much because of cache misses, and 32 times as much if the
+/* With 32 times the VMs, each costs about twice as much because of cache misses, and 32 times as much if the
  * build is quadratic. Other work on the machine only adds time, so the best of alternating rounds counts. */
 static void the_cost_of_a_view_is_not_quadratic(void **state)
 {
