@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/corosync/io_quorum.h"
 
+#include "agent/io/corosync/io_recent.h"
+
 #include <corosync/corotypes.h>
 #include <corosync/quorum.h>
 #include <glib-unix.h>
@@ -67,6 +69,7 @@ static void on_quorum(
     const void *context = NULL;
     IoQuorum *quorum = quorum_context_get(handle, &context) == CS_OK ? (IoQuorum *)context : NULL;
 
+    io_recent_note_change();
     if (!quorum)
         return;
     if (quorum->handler.counted)

@@ -24,11 +24,21 @@ gboolean io_recent_holds_at(IoRecent *recent, guint64 stamp, gint64 now_s)
     return FALSE;
 }
 
+static gint n_changes;
+
+void io_recent_note_change(void)
+{
+    g_atomic_int_inc(&n_changes);
+}
+
+guint64 io_recent_stamp(void)
+{
+    return changed_ns(SU_CONF_PATH) + changed_ns(PID_PATH) + (guint)g_atomic_int_get(&n_changes);
+}
+
 gboolean io_recent_holds(IoRecent *recent)
 {
-    guint64 stamp = changed_ns(SU_CONF_PATH) + changed_ns(PID_PATH);
-
-    return io_recent_holds_at(recent, stamp, g_get_monotonic_time() / G_USEC_PER_SEC);
+    return io_recent_holds_at(recent, io_recent_stamp(), g_get_monotonic_time() / G_USEC_PER_SEC);
 }
 
 void io_recent_forget(IoRecent *recent)

@@ -36,11 +36,22 @@ static void a_failed_question_is_repeated(void **state G_GNUC_UNUSED)
     assert_int_equal(run(&recent, 1, &now_s, IO_RECENT_KEEP_S), 1);
 }
 
+static void a_host_that_leaves_is_a_change(void **state G_GNUC_UNUSED)
+{
+    IoRecent recent = {0};
+    gint64 now_s = 100;
+    run(&recent, io_recent_stamp(), &now_s, IO_RECENT_SETTLE_S + PERIOD_S);
+    assert_true(io_recent_holds_at(&recent, io_recent_stamp(), now_s));
+    io_recent_note_change();
+    assert_false(io_recent_holds_at(&recent, io_recent_stamp(), now_s));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(corosync_is_asked_every_time_only_after_a_change),
         cmocka_unit_test(a_failed_question_is_repeated),
+        cmocka_unit_test(a_host_that_leaves_is_a_change),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
