@@ -56,7 +56,6 @@ static struct ha_ticks_guest *add_guest(struct ha_ticks *ticks, const char *name
 static void add_boot(struct ha_ticks_guest *guest, uint64_t id, double at_ms)
 {
     guest->boots[guest->boots_total++ % HA_TICKS_BOOTS_MAX] = (struct ha_ticks_boot){.id = id, .first_ms = at_ms};
-    guest->last_sequence = 0;
 }
 
 static bool boot_is_known(const struct ha_ticks_guest *guest, uint64_t id)
@@ -85,6 +84,24 @@ static void note_gap(struct ha_ticks_guest *guest, double at_ms)
     }
 }
 
+/* A migration's source may still have ticks in the queue of a full uplink when the target sends its first. Two copies
+ * count on from the same number, so theirs arrive twice. */
+static void note_sequence(struct ha_ticks_guest *guest, uint64_t sequence)
+{
+    const uint64_t window = 64;
+
+    if (sequence > guest->last_sequence) {
+        uint64_t step = sequence - guest->last_sequence;
+        guest->missing = step < window ? guest->missing << step | ((UINT64_C(1) << step) - 2) : ~UINT64_C(1);
+        guest->last_sequence = sequence;
+        return;
+    }
+    uint64_t back = guest->last_sequence - sequence, bit = back < window ? UINT64_C(1) << back : 0;
+    guest->late += (guest->missing & bit) != 0;
+    guest->repeats += (guest->missing & bit) == 0;
+    guest->missing &= ~bit;
+}
+
 enum ha_ticks_outcome ha_ticks_note(
     struct ha_ticks *ticks, const char *name, uint64_t boot, uint64_t sequence, double at_ms)
 {
@@ -101,14 +118,13 @@ enum ha_ticks_outcome ha_ticks_note(
         return HA_TICKS_FULL;
     }
     if (boot_is_newest(guest, boot)) {
-        guest->repeats += sequence <= guest->last_sequence;
+        note_sequence(guest, sequence);
     } else if (boot_is_known(guest, boot)) {
         guest->stale++;
     } else {
         add_boot(guest, boot, at_ms);
-    }
-    if (boot_is_newest(guest, boot) && sequence > guest->last_sequence) {
         guest->last_sequence = sequence;
+        guest->missing = 0;
     }
     note_gap(guest, at_ms);
     guest->last_ms = at_ms;
@@ -208,8 +224,9 @@ void ha_ticks_print_json(const struct ha_ticks *ticks, double now_ms, double sin
         print_gaps(guest, since_ms, to);
         fprintf(to, "],\"boot_ids\":[");
         print_boots(guest, to);
-        fprintf(to, "],\"repeats\":%llu,\"stale\":%llu,\"overlap\":%s}", (unsigned long long)guest->repeats,
-            (unsigned long long)guest->stale, ha_ticks_overlap(guest) ? "true" : "false");
+        fprintf(to, "],\"late\":%llu,\"repeats\":%llu,\"stale\":%llu,\"overlap\":%s}", (unsigned long long)guest->late,
+            (unsigned long long)guest->repeats, (unsigned long long)guest->stale,
+            ha_ticks_overlap(guest) ? "true" : "false");
     }
     fprintf(to, "]}\n");
 }

@@ -43,7 +43,9 @@ struct ha_ticks_guest {
     double last_ms;
     uint64_t ticks;
     uint64_t last_sequence;                         /* of the newest boot */
-    uint64_t repeats;                               /* ticks of the newest boot whose number had been reached before */
+    uint64_t missing;                               /* bit N: the number last_sequence - N has not arrived yet */
+    uint64_t late;                                  /* ticks that arrived after a later one, but only once */
+    uint64_t repeats; /* the other ticks of the newest boot whose number had been reached */
     uint64_t stale;                                 /* ticks of an older boot, after a newer one had begun */
     size_t boots_total;                             /* may exceed HA_TICKS_BOOTS_MAX; only the last ones are kept */
     struct ha_ticks_boot boots[HA_TICKS_BOOTS_MAX]; /* a ring: the newest is [(boots_total - 1) % MAX] */

@@ -98,6 +98,26 @@ static void test_same_numbers_twice_are_a_second_copy(void **state)
     ha_ticks_deinit(&ticks);
 }
 
+static void test_overtaken_ticks_are_no_second_copy_unless_they_come_twice(void **state)
+{
+    static const uint64_t once[] = {10, 15, 11, 12, 16, 13, 14, 17}, twice[] = {11, 12, 13};
+    struct ha_ticks ticks = {0};
+
+    for (size_t i = 0; i < sizeof once / sizeof once[0]; i++) {
+        note(&ticks, "vm1", (struct beat){BOOT_A, once[i], 1000});
+    }
+    assert_int_equal(ticks.guests[0]->late, 4);
+    assert_false(ha_ticks_overlap(ticks.guests[0]));
+    for (size_t i = 0; i < sizeof twice / sizeof twice[0]; i++) {
+        note(&ticks, "vm1", (struct beat){BOOT_A, twice[i], 1010});
+    }
+    assert_true(ha_ticks_overlap(ticks.guests[0]));
+    note(&ticks, "vm1", (struct beat){BOOT_A, 200, 1020});
+    note(&ticks, "vm1", (struct beat){BOOT_A, 100, 1030}); /* no queue is that long */
+    assert_int_equal(ticks.guests[0]->repeats, 4);
+    ha_ticks_deinit(&ticks);
+}
+
 static void test_names_are_not_trusted(void **state)
 {
     static const char *const bad[] = {"", "a b", "\"", "a\nb", "0123456789012345678901234567890123456789"};
@@ -145,7 +165,8 @@ static void test_json_report(void **state)
         "{\"now_ms\":1310,\"guests\":[{\"name\":\"vm1\",\"boots\":1,\"restarts\":0,\"ticks\":2,\"first_ms\":1000,"
         "\"last_ms\":1300,\"last_seen_ms_ago\":10,\"worst_gap_ms\":300.0,\"gaps\":[{\"at_ms\":1000,\"length_ms\":300.0}"
         "],"
-        "\"boot_ids\":[{\"id\":\"000000000000000a\",\"first_ms\":1000}],\"repeats\":0,\"stale\":0,\"overlap\":false}]}"
+        "\"boot_ids\":[{\"id\":\"000000000000000a\",\"first_ms\":1000}],\"late\":0,\"repeats\":0,\"stale\":0,"
+        "\"overlap\":false}]}"
         "\n");
     free(text);
     ha_ticks_deinit(&ticks);
@@ -178,6 +199,7 @@ int main(void)
         cmocka_unit_test(test_new_boot_is_a_restart_and_no_overlap),
         cmocka_unit_test(test_old_boot_that_ticks_on_is_a_second_copy),
         cmocka_unit_test(test_same_numbers_twice_are_a_second_copy),
+        cmocka_unit_test(test_overtaken_ticks_are_no_second_copy_unless_they_come_twice),
         cmocka_unit_test(test_names_are_not_trusted),
         cmocka_unit_test(test_everything_is_bounded),
         cmocka_unit_test(test_json_report),
