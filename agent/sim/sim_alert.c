@@ -200,7 +200,8 @@ static guint evacuates_to(const Sim *sim, const GPtrArray *changes, const HaChan
 
 void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
 {
-    gint64 now_s = sim_clock_unix_s(sim, writer);
+    /* The writer goes by the agreed time once it has heard of it, and by its own before. */
+    gint64 own_s = sim_clock_unix_s(sim, writer), agreed_s = sim_clock_agreed_s(sim, writer);
     guint from = 0, n = 0, most = MAX(sim->n_nodes / 4, 1);
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
@@ -220,7 +221,8 @@ void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
         if (host->ailed != HA_GRADE_FAILING)
             sim_fail(sim, SIM_UNEXPLAINED, "%s leaves %s for its hardware, which was never worse than %s", vm->name,
                 host->name, ha_health_grade_name(host->ailed));
-        if (!host->acked && companions(sim, node, now_s) > most && !leaves_site(sim, node, to))
+        guint warning = MIN(companions(sim, node, own_s), companions(sim, node, agreed_s));
+        if (!host->acked && warning > most && !leaves_site(sim, node, to))
             sim_fail(sim, SIM_OVER_LIMIT, "%s leaves %s for its hardware, and several hosts warned at once", vm->name,
                 host->name);
     }

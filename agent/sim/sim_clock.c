@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_clock.h"
 
+#include "agent/core/model/ha_clock.h"
+
 #define MILLION 1000000
 
 gint64 sim_clock_mono_ms(const Sim *sim, guint node)
@@ -12,6 +14,18 @@ gint64 sim_clock_mono_ms(const Sim *sim, guint node)
 gint64 sim_clock_unix_s(const Sim *sim, guint node)
 {
     return SIM_EPOCH_S + sim->nodes[node].clock.wrong_s + sim->now_ms / 1000;
+}
+
+gint64 sim_clock_agreed_s(const Sim *sim, guint node)
+{
+    for (guint i = 0; i < sim->n_nodes; i++) {
+        guint agreeing = 0;
+        for (guint k = 0; k < sim->n_nodes; k++)
+            agreeing += ABS(sim_clock_unix_s(sim, i) - sim_clock_unix_s(sim, k)) * 1000 < HA_CLOCK_APART_MS;
+        if (2 * agreeing > sim->n_nodes)
+            return sim_clock_unix_s(sim, i);
+    }
+    return sim_clock_unix_s(sim, node);
 }
 
 gint64 sim_clock_delay_ms(const Sim *sim, guint node, gint64 mono_ms)

@@ -12,6 +12,8 @@
 
 gint64 sim_clock_mono_ms(const Sim *sim, guint node);
 gint64 sim_clock_unix_s(const Sim *sim, guint node);
+/** sim_clock_agreed_s - the Unix time on which more than half of all hosts agree (ha_clock.h), or else @node's own. */
+gint64 sim_clock_agreed_s(const Sim *sim, guint node);
 /** sim_clock_delay_ms - how long until @node's monotonic clock shows @mono_ms. Returns: at least 1. */
 gint64 sim_clock_delay_ms(const Sim *sim, guint node, gint64 mono_ms);
 /** sim_clock_step - somebody, or NTP, sets @node's Unix time forward (or back) by @seconds. */
