@@ -45,8 +45,8 @@ ChkFacts *chk_facts_new(const char *uname)
     ChkFacts *facts = g_new0(ChkFacts, 1);
     GPtrArray **const items[] = {
         &facts->cmap, &facts->constraints, &facts->clear_passwords, &facts->fenced, &facts->fence_delays};
-    GPtrArray **const probes[] = {&facts->links, &facts->paths, &facts->fence_targets, &facts->fence_devices, &facts->peers,
-        &facts->rbd_clients, &facts->site_capacity};
+    GPtrArray **const probes[] = {&facts->links, &facts->paths, &facts->fence_targets, &facts->fence_devices,
+        &facts->peers, &facts->rbd_clients, &facts->rbd_logins, &facts->site_capacity};
     GPtrArray **const strings[] = {
         &facts->foreign, &facts->haclient, &facts->autostart, &facts->manual, &facts->apart, &facts->notifiers, &facts->hooks};
     facts->node = g_strdup(uname);
@@ -69,10 +69,11 @@ void chk_facts_free(ChkFacts *facts)
 {
     if (!facts)
         return;
-    GPtrArray *const arrays[] = {facts->cmap, facts->links, facts->paths, facts->constraints, facts->foreign, facts->clear_passwords,
-        facts->fence_targets, facts->fence_devices, facts->secrets, facts->haclient, facts->fenced, facts->autostart,
-        facts->manual, facts->peers, facts->rbd_clients, facts->definitions, facts->hosts, facts->apart, facts->own,
-        facts->fence_delays, facts->concerns, facts->notifiers, facts->hooks, facts->site_capacity};
+    GPtrArray *const arrays[] = {facts->cmap, facts->links, facts->paths, facts->constraints, facts->foreign,
+        facts->clear_passwords, facts->fence_targets, facts->fence_devices, facts->secrets, facts->haclient,
+        facts->fenced, facts->autostart, facts->manual, facts->peers, facts->rbd_clients, facts->rbd_logins,
+        facts->definitions, facts->hosts, facts->apart, facts->own, facts->fence_delays, facts->concerns,
+        facts->notifiers, facts->hooks, facts->site_capacity};
     char *const texts[] = {facts->node, facts->uname, facts->corosync_error, facts->cib_error, facts->libvirt_error,
         facts->lock_manager, facts->hactld_error, facts->unlike_conf, facts->pacemaker_defaults, facts->full};
     for (guint i = 0; i < G_N_ELEMENTS(arrays); i++)

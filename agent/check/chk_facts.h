@@ -107,6 +107,7 @@ typedef struct {
     GPtrArray *manual;         /* char*: libvirt networks of this host that do not start by themselves */
     GPtrArray *peers;          /* ChkProbe*, ascending node: its libvirt, by the migration's address */
     GPtrArray *rbd_clients;    /* ChkProbe*, ascending: "client.libvirt at mon1": may it blocklist others? */
+    GPtrArray *rbd_logins;     /* ChkProbe*, likewise: those that cannot use their pool; the text is "WHAT; REMEDY" */
     GPtrArray *definitions;    /* ChkDefinition*, in the order of the configuration's VMs */
 
     GPtrArray *hooks;     /* char*: programs of this host that migrations are to run and can't, and why */

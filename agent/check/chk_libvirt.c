@@ -126,8 +126,18 @@ static void rbd_clients(const ChkFacts *facts, ChkReport *report)
                 "Ceph's %s may not blocklist a failed host, so its VMs cannot write to their RBD disks after a failover",
                 client->name);
         else if (client->answer == CHK_UNKNOWN)
-            chk_find(report, words[0], ha_remedy("check that %s reaches Ceph and has the client's key", facts->node),
+            chk_find(report, facts->node, ha_remedy("check that %s reaches Ceph and has the client's key", facts->node),
                 "cannot ask Ceph whether %s may blocklist a failed host: %s", client->name, client->text);
+    }
+}
+
+static void rbd_logins(const ChkFacts *facts, ChkReport *report)
+{
+    for (guint i = 0; i < facts->rbd_logins->len; i++) {
+        const ChkProbe *client = facts->rbd_logins->pdata[i];
+        g_auto(GStrv) words = g_strsplit(client->name, " ", 2), parts = g_strsplit(client->text, "; ", 2);
+        chk_find(report, words[0], ha_remedy_received(parts[1]), "%s cannot use Ceph as %s: %s", facts->node,
+            client->name, parts[0]);
     }
 }
 
@@ -137,6 +147,7 @@ const ChkCheck chk_libvirt_checks[] = {
     {"memory-clear", HA_FINDING_WARNING, memory},
     {"libvirt-autostart", HA_FINDING_ERROR, autostart},
     {"libvirt-locks", HA_FINDING_WARNING, locks},
+    {"rbd-login", HA_FINDING_ERROR, rbd_logins},
     {"rbd-blocklist", HA_FINDING_ERROR, rbd_clients},
     {"vm-local-disk", HA_FINDING_WARNING, disks},
     {"vm-network", HA_FINDING_WARNING, networks},

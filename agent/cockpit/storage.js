@@ -10,7 +10,8 @@ import { _, bytes, count, duration, milliseconds } from "./words.js";
 
 const LIST = ["pool", "list"];
 const STATES = () => ({ ok: ["good", _("available")], slow: ["warn", _("slow")], full: ["bad", _("full")], "read-only": ["bad", _("read-only")], foreign: ["bad", _("different storage")], lost: ["bad", _("unreachable")] });
-const KINDS = () => ({ nfs: "NFS", lvm: "LVM", clone: _("cluster file system"), dir: _("shared directory") });
+const KINDS = () =>
+    ({nfs : "NFS", lvm : "LVM", rbd : "Ceph RBD", clone : _("cluster file system"), dir : _("shared directory")});
 
 /* A pool's name is the key of its storage. One that was added with `hactl pool add` has a short name besides. */
 const nameOf = pool => pool.named ? pool.named.name : pool.name;

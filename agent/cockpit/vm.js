@@ -89,7 +89,12 @@ const interfaces = ({ interfaces: all }) => table([
     [_("MAC address"), nic => nic.mac && el("code", {}, nic.mac), "tight"], [_("Model"), nic => nic.model], [_("Type"), nic => NETWORKS()[nic.type] || nic.type], [_("Source"), nic => nic.source], [_("VLAN"), nic => nic.vlan],
 ], all, (nic, i) => i, _("This VM has no network interfaces."));
 
-const SNAPSHOTS = () => ({ complete: ["good", _("complete")], creating: ["warn", _("being created")], deleting: ["warn", _("being deleted")] });
+const SNAPSHOTS = () => ({
+    complete : [ "good", _("complete") ],
+    creating : [ "warn", _("being created") ],
+    deleting : [ "warn", _("being deleted") ],
+    reverting : [ "warn", _("being reverted to") ]
+});
 const consistency = snapshot => !snapshot.running ? _("VM was off") : snapshot.frozen ? _("file systems frozen") : _("crash-consistent");
 
 const snapshots = ({ snapshots: all }) => table([

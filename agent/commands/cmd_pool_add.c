@@ -17,6 +17,7 @@ static const gsize option_of_kind[HA_POOL_KINDS] = {
     [HA_POOL_KIND_NFS] = CLI_AT(nfs),
     [HA_POOL_KIND_LVM] = CLI_AT(lvm),
     [HA_POOL_KIND_CLONE] = CLI_AT(clone),
+    [HA_POOL_KIND_RBD] = CLI_AT(rbd),
 };
 
 static HaPoolSpec *typed_pool(const CliOptions *options, const char *title, GError **error)
@@ -34,8 +35,13 @@ static HaPoolSpec *typed_pool(const CliOptions *options, const char *title, GErr
     }
     if (n_given != 1) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "%s: %s; give one of --nfs SERVER:/PATH, --lvm DEVICE, --dir DIRECTORY and --clone RESOURCE", title,
-            n_given ? "a pool has only one kind of storage" : "the storage is missing");
+            "%s: %s; give one of --nfs SERVER:/PATH, --lvm DEVICE, --rbd POOL, --dir DIRECTORY and --clone RESOURCE",
+            title, n_given ? "a pool has only one kind of storage" : "the storage is missing");
+        return NULL;
+    }
+    if (kind != HA_POOL_KIND_RBD && (options->ceph_conf || options->ceph_keyring || options->force)) {
+        g_set_error(
+            error, CLI_ERROR, CLI_EXIT_USAGE, "%s: --conf, --keyring and --force are only for --rbd; omit them", title);
         return NULL;
     }
     g_autofree char *fault = NULL;
@@ -79,13 +85,17 @@ static CliExit cmd_pool_add(CliRun *run, GError **error)
     g_autoptr(WireResult) result = pool ? view_for_root(title, error) : NULL;
     if (!result)
         return cli_error_exit(*error);
-    CliPoolStep step = {title, result->view, run->options.dry_run, run->options.json};
+    g_auto(CliPoolCeph) ceph = {run->options.ceph_conf, run->options.ceph_keyring, run->options.force};
+    CliPoolStep step = {title, result->view, run->options.dry_run, run->options.json, &ceph};
     gboolean existed = FALSE;
     if (!cli_pool_change_add(pool, &step, &existed, error))
         return cli_error_exit(*error);
     g_autofree char *what = ha_pool_spec_describe(pool);
     if (run->options.json)
         print_json(run, pool, !existed);
+    else if (existed && (ceph.conf || ceph.keyring) && !step.dry_run)
+        printf("pool %s updated on all hosts; a running VM uses the new files after its next migration or start\n",
+            pool->name);
     else if (existed)
         printf("pool %s already exists: %s\n", pool->name, what);
     else if (step.dry_run)
@@ -131,7 +141,8 @@ const CliVerb cmd_verb_pool_add = {
     .about =
         "All hosts must be online. The pool is accepted only if they all see the same storage; otherwise the setup is "
         "rolled back. Hosts that join later set the pool up by themselves. For a pool that exists, the same command "
-        "repeats the test. See " HACTL_DOC_DIR "/storage.md.",
+        "repeats the test, and gives all hosts the files that --conf and --keyring name. See " HACTL_DOC_DIR
+        "/storage.md.",
     .options =
         (const CliOption[]){
             {"nfs", CLI_VALUE_TEXT, CLI_AT(nfs), "SERVER:/PATH", "Mount this NFS export on every host"},
@@ -142,6 +153,13 @@ const CliVerb cmd_verb_pool_add = {
                 "Use a shared directory that you mount on every host yourself"},
             {"lvm", CLI_VALUE_TEXT, CLI_AT(lvm), "DEVICE",
                 "Use an empty shared LUN, with a logical volume for each disk"},
+            {"rbd", CLI_VALUE_TEXT, CLI_AT(rbd), "POOL",
+                "Use this pool of an existing Ceph, with an RBD image for each disk"},
+            {"conf", CLI_VALUE_PATH, CLI_AT(ceph_conf), "FILE",
+                "Ceph's configuration (default: " CLI_RBD_CONF_DEFAULT ")"},
+            {"keyring", CLI_VALUE_PATH, CLI_AT(ceph_keyring), "FILE",
+                "The key of the VMs' Ceph client (default: " CLI_RBD_KEYRING_DEFAULT ")"},
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept a Ceph pool that has lost hactl's marker"},
             {"clone", CLI_VALUE_TEXT, CLI_AT(clone), "RESOURCE",
                 "Use the GFS2 or OCFS2 file system that this Pacemaker clone mounts"},
             CLI_DRY_RUN("Check the hosts, and change nothing"),
@@ -151,6 +169,7 @@ const CliVerb cmd_verb_pool_add = {
         },
     .examples = "hactl pool add nas --nfs 10.0.0.9:/srv/vms\n"
                 "hactl pool add nas --nfs nas1:/vms --options vers=4.2,nconnect=4 --path /srv/vms\n"
+                "hactl pool add fast --rbd vms --conf ceph.conf --keyring libvirt.keyring\n"
                 "hactl pool add shared --dir /mnt/cephfs/vms\n",
     .job = CLI_JOB_DETACHED,
     .run = cmd_pool_add,
@@ -163,9 +182,8 @@ const CliVerb cmd_verb_pool_remove = {
     .args_min = 1,
     .args_max = 1,
     .summary = "Remove a named pool from all hosts, and keep its data",
-    .about =
-        "It is refused while a VM, running or stopped, has a disk in the pool. An NFS pool is unmounted. A host that "
-        "is offline removes the pool when it is back.",
+    .about = "It is refused while a VM, running or stopped, has a disk in the pool. An NFS pool is unmounted, and an "
+             "RBD pool's key is deleted. A host that is offline removes the pool when it is back.",
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Check that the pool can be removed, and change nothing"),

@@ -47,7 +47,8 @@ static gboolean give_up(const CliSnapshotOrder *order, const char *node, gboolea
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
             "%s: %s has stopped reporting the progress (if the host has failed, the VM restarts with all its data); "
-            "run 'hactl snapshot list %s', and delete a snapshot that stays in the state creating or deleting",
+            "run 'hactl snapshot list %s', delete a snapshot that stays in the state creating or deleting, and repeat "
+            "a revert",
             order->title, node, typed);
     return FALSE;
 }
@@ -329,7 +330,8 @@ const CliVerb cmd_verb_snapshot_create = {
     .args_max = 2,
     .summary = "Take a snapshot of a VM's disks",
     .about = "The snapshot includes all disks that only this VM writes to, its UEFI variables and its TPM state, but "
-             "not its memory. The disks must be qcow2 files on shared storage. If the guest agent responds, the "
+             "not its memory. The disks must all be qcow2 files on shared storage, or all be in RBD pools. If the "
+             "guest agent responds, the "
              "guest's filesystems are frozen for that moment. The VM can still migrate and fail over. The default "
              "name is the date and time. See " HACTL_DOC_DIR "/snapshots.md.",
     .options =
@@ -392,7 +394,8 @@ const CliVerb cmd_verb_snapshot_delete = {
     .args_min = 2,
     .args_max = 2,
     .summary = "Delete a snapshot, and keep the VM's current data",
-    .about = "The snapshot's overlays are merged into the images below them. Meanwhile the VM keeps running and can "
+    .about = "The snapshot's overlays are merged into the images below them; in an RBD pool, Ceph's snapshots are "
+             "removed. Meanwhile the VM keeps running and can "
              "fail over, but does not migrate. After Ctrl-C the cluster completes the deletion. If a host failure "
              "has interrupted it, run the command again.",
     .options =

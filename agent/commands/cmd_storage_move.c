@@ -36,7 +36,7 @@ typedef struct {
     char *title;
     HaPoolSpec *pool; /* nullable: the named pool that --to names */
     const char *to;   /* as dk_place_parse takes it */
-    DkPlace *place;
+    DkPlace *place;   /* NULL for a pool whose volumes are no files */
     JsonBuilder *json;
     gboolean plans; /* that host knows the order "plan" */
     gboolean begun; /* an earlier disk was copied */
@@ -282,8 +282,8 @@ static gboolean move_disk(Move *move, const char *disk, const char *to, gboolean
 
 static gboolean is_at_target(const Move *move, const DkDisk *disk)
 {
-    if (move->pool && move->pool->kind == HA_POOL_KIND_LVM)
-        return disk->path && ha_pool_spec_holds(move->pool, disk->path);
+    if (move->pool && !cli_volume_is_file(move->pool))
+        return ha_pool_spec_holds(move->pool, dk_disk_path(disk));
     if (move->place->kind == DK_PLACE_DIRECTORY)
         return disk->is_file && dk_file_chain_is_in(disk->path, disk->format, move->place->path);
     g_autofree char *xml = dk_place_xml(move->place, NULL, "raw", disk->target);
@@ -418,7 +418,7 @@ static gboolean do_it(Move *move, GError **error)
     const Hactl__ViewVm *vm = result ? cli_view_check_vm(result->view, move->vm, error) : NULL;
     if (!vm || !choose_node(move, result->view, vm, error))
         return FALSE;
-    if (move->pool && move->pool->kind == HA_POOL_KIND_LVM)
+    if (move->pool && !cli_volume_is_file(move->pool))
         return move_to_volumes(move, error);
     if (move->pool && !cli_volume_room(move->pool, 0, move->title, error)) /* it looks for the pool's marker */
         return FALSE;
@@ -454,6 +454,8 @@ static gboolean find_target(Move *move, GError **error)
         g_clear_error(&why);
         move->to = move->pool ? move->pool->path : move->to;
     }
+    if (move->pool && !cli_volume_is_file(move->pool)) /* each disk gets a volume */
+        return TRUE;
     move->place = dk_place_parse(move->to, &why);
     if (!move->place)
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: %s", move->title, why->message);

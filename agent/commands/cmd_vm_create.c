@@ -255,13 +255,11 @@ static gboolean assign_targets(Creation *creation, GError **error)
 /* Returns: (transfer full) what stands in for a volume that this command has not made. */
 static CliVolume *volume_for(const Creation *creation, const Drive *drive)
 {
+    if (!drive->in_place)
+        return cli_volume_plan(creation->pool, creation->name, drive->label, drive->cd);
     CliVolume *volume = g_new0(CliVolume, 1);
-    volume->block = !drive->in_place && creation->pool->kind == HA_POOL_KIND_LVM;
-    volume->format = drive->cd || volume->block ? "raw" : "qcow2";
-    const char *suffix = drive->cd ? ".iso" : ".qcow2";
-    volume->path = drive->in_place ? g_canonicalize_filename(drive->source->path, NULL)
-                                   : g_strdup_printf("%s/%s-%s%s", creation->pool->path, creation->name, drive->label,
-                                         volume->block ? "" : suffix);
+    volume->format = "raw";
+    volume->path = g_canonicalize_filename(drive->source->path, NULL);
     return volume;
 }
 

@@ -131,7 +131,7 @@ static gboolean read_stopped_size(const CliVmHold *hold, const DkDisk *disk, gui
     g_auto(IoImage) image = {0};
     if (!dk_cib_read(hold->vm, &next, error))
         return FALSE;
-    g_autofree char *against = dk_local_against(hold->vm, next.disk_host, hold->self, disk->path);
+    g_autofree char *against = disk->path ? dk_local_against(hold->vm, next.disk_host, hold->self, disk->path) : NULL;
     if (against) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, against);
         return FALSE;
@@ -139,7 +139,7 @@ static gboolean read_stopped_size(const CliVmHold *hold, const DkDisk *disk, gui
     g_autoptr(GError) why = NULL;
     if (!dk_image_read(dk_disk_image(disk), &image, &why)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s; run the command on a host that can read %s", why->message,
-            disk->path);
+            dk_disk_path(disk));
         return FALSE;
     }
     *ret_bytes = image.size_bytes;
@@ -165,7 +165,7 @@ static CliExit grow(
     g_autoptr(WireResult) result = cli_client_view(hold->title, error);
     if (!result)
         return CLI_EXIT_FAILED;
-    g_autoptr(HaPoolSpec) pool = disk->path ? cli_pool_of_path_in(result->view, disk->path) : NULL;
+    g_autoptr(HaPoolSpec) pool = cli_pool_of_path_in(result->view, dk_disk_path(disk));
     guint64 before = 0, bytes = 0;
     if (!cli_grow_check(disk, pool != NULL, running, error))
         return titled(hold->title, error);
@@ -180,7 +180,8 @@ static CliExit grow(
         return CLI_EXIT_FAILED;
     job_step("growing disk %s", disk->target);
     if (!cli_vm_hold_check(hold, error) ||
-        (disk->path && !cli_volume_grow(pool, disk->path, disk->format, bytes, running, hold->title, error)) ||
+        ((pool || disk->path) &&
+            !cli_volume_grow(pool, dk_disk_path(disk), disk->format, bytes, running, hold->title, error)) ||
         (running && !cli_live_disk_size(vm, disk->target, bytes, &bytes, error)))
         return CLI_EXIT_FAILED;
 
@@ -200,7 +201,8 @@ static CliExit grow(
 static gboolean check_bitmaps(const char *vm, const IoSnapshots *snapshots, const char *target, GError **error)
 {
     const GPtrArray *list = snapshots->list;
-    const IoSnapshotDisk *newest = list->len ? io_snapshot_disk(list->pdata[list->len - 1], target) : NULL;
+    const IoSnapshotDisk *newest =
+        list->len && !io_snapshots_are_rbd(snapshots) ? io_snapshot_disk(list->pdata[list->len - 1], target) : NULL;
     g_autoptr(GPtrArray) chain = newest ? dk_chain_read(newest->image, error) : NULL;
     if (!chain || ((const DkLink *)chain->pdata[0])->bitmaps->len == 0)
         return chain || !newest;

@@ -5,43 +5,64 @@
 #include "agent/cli/cli_ask.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
-#include "agent/ops/pool/cli_lvm_change.h"
-#include "agent/ops/pool/cli_lvm_volume.h"
-#include "agent/ops/pool/cli_pool_find.h"
+#include "agent/ops/pool/cli_volume.h"
 #include "agent/ops/setup/cli_setup.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/ops/vm/cli_disk_users.h"
 #include "agent/core/settings/ha_lvm.h"
+#include "agent/core/settings/ha_rbd.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/disk/dk_domain.h"
+#include "agent/io/storage/io_lvm.h"
 #include "agent/wire/wire_manifest.h"
 
 #include <stdio.h>
+#include <string.h>
 
-static void add_users(GHashTable *users, const char *vm, const GPtrArray *paths)
+typedef struct {
+    char *path;
+    const Hactl__ViewVm *vm;
+} User;
+
+static void user_free(User *user)
 {
-    for (guint i = 0; i < paths->len; i++) {
+    g_free(user->path);
+    g_free(user);
+}
+
+static void add_user(GPtrArray *users, const Hactl__ViewVm *vm, char *path)
+{
+    g_ptr_array_add(users, g_memdup2(&(User){path, vm}, sizeof(User)));
+}
+
+static gboolean add_users(GPtrArray *users, const Hactl__ViewVm *vm, const char *xml, GError **error)
+{
+    g_autoptr(GPtrArray) paths = io_lvm_paths(xml, error), disks = dk_domain_disks(xml);
+    for (guint i = 0; paths && i < paths->len; i++) {
         g_autofree char *pool = NULL, *volume = NULL;
         if (ha_lvm_parse(paths->pdata[i], &pool, &volume))
-            g_hash_table_insert(users, ha_lvm_path(pool, volume), (gpointer)vm);
+            add_user(users, vm, ha_lvm_path(pool, volume));
     }
+    for (guint i = 0; i < disks->len; i++)
+        if (ha_rbd_is_url(((const DkDisk *)disks->pdata[i])->name))
+            add_user(users, vm, g_strdup(((const DkDisk *)disks->pdata[i])->name));
+    return paths != NULL;
 }
 
 /* By the definitions for the next start. A disk that only the running VM still has is active.
- * Returns: (transfer full) a volume's path to the name of a VM that has it, which is borrowed from @view. */
-static GHashTable *users_of(const Hactl__View *view, const char *title, GError **error)
+ * Returns: (transfer full) User*, which borrow from @view. */
+static GPtrArray *users_of(const Hactl__View *view, const char *title, GError **error)
 {
-    g_autoptr(GHashTable) users = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_autoptr(GPtrArray) users = g_ptr_array_new_with_free_func((GDestroyNotify)user_free);
     for (gsize i = 0; i < view->n_vms; i++) {
-        const char *vm = view->vms[i]->name;
         if (!view->vms[i]->managed)
             continue;
-        g_autoptr(GBytes) bytes = cli_definition_fetch(vm, CLI_DEFINITION_WANTED, title, NULL, error);
+        g_autoptr(GBytes) bytes = cli_definition_fetch(view->vms[i]->name, CLI_DEFINITION_WANTED, title, NULL, error);
         g_autofree char *xml = bytes ? g_strndup(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes)) : NULL;
-        g_autoptr(GPtrArray) paths = xml ? io_lvm_paths(xml, error) : NULL;
-        if (!paths)
+        if (!xml || !add_users(users, view->vms[i], xml, error))
             return NULL;
-        add_users(users, vm, paths);
     }
     return g_steal_pointer(&users);
 }
@@ -49,69 +70,55 @@ static GHashTable *users_of(const Hactl__View *view, const char *title, GError *
 /* ---- volume list ---- */
 
 typedef struct {
-    GHashTable *users;
+    GPtrArray *users;
     CliTable *table;
     JsonBuilder *json;
 } List;
 
-static void add_volume(const List *list, const char *pool, const CliLvmVolume *volume, const CliLvmHosts *hosts)
+static const Hactl__ViewVm *user_of(const List *list, const char *path)
 {
-    g_autofree char *path = ha_lvm_path(pool, volume->name);
-    g_autoptr(GString) active = g_string_new(NULL);
-    const char *vm = g_hash_table_lookup(list->users, path);
+    for (guint i = 0; i < list->users->len; i++)
+        if (ha_disk_same(((const User *)list->users->pdata[i])->path, path))
+            return ((const User *)list->users->pdata[i])->vm;
+    return NULL;
+}
+
+/* An RBD image is active where its VM runs. */
+static void add_volume(const List *list, const char *pool, const CliVolumeEntry *volume)
+{
+    const Hactl__ViewVm *vm = user_of(list, volume->path);
+    char *running[] = {vm && vm->state != HA_VM_ABSENT ? vm->node : NULL, NULL};
+    char **nodes = volume->active_on ? volume->active_on : running;
+    g_autofree char *active = g_strjoinv(", ", nodes);
     json_builder_begin_object(list->json);
-    cli_json_text(list->json, "path", path);
+    cli_json_text(list->json, "path", volume->path);
     cli_json_text(list->json, "pool", pool);
     cli_json_int(list->json, "size_bytes", (gint64)volume->size_bytes);
-    cli_json_text(list->json, "vm", vm);
+    cli_json_text(list->json, "vm", vm ? vm->name : NULL);
     json_builder_begin_array(json_builder_set_member_name(list->json, "active_on"));
-    for (guint i = 0; i < hosts->all->len; i++) {
-        const CliLvmHost *host = hosts->all->pdata[i];
-        if (!cli_lvm_host_has(host, volume->name))
-            continue;
-        json_builder_add_string_value(list->json, host->node);
-        g_string_append_printf(active, "%s%s", active->len ? ", " : "", host->node);
-    }
+    for (; *nodes; nodes++)
+        json_builder_add_string_value(list->json, *nodes);
     json_builder_end_object(json_builder_end_array(list->json));
     cli_table_row(list->table);
-    cli_table_cell(list->table, CLI_PLAIN, path);
+    cli_table_take(list->table, CLI_PLAIN, cli_format_clean(volume->path));
     cli_table_take(list->table, CLI_PLAIN, cli_format_mib(volume->size_bytes >> 20));
-    cli_table_cell(list->table, CLI_PLAIN, vm);
-    cli_table_cell(list->table, CLI_PLAIN, active->len ? active->str : NULL);
+    cli_table_cell(list->table, CLI_PLAIN, vm ? vm->name : NULL);
+    cli_table_cell(list->table, CLI_PLAIN, *active ? active : NULL);
 }
 
-/* Returns: (transfer full) the pool's group, whose volumes were added. */
-static CliLvmGroup *add_pool(const List *list, const HaPoolSpec *pool, const char *title, GError **error)
+static void add_space(JsonBuilder *json, GString *text, const char *pool, const CliVolumeList *volumes)
 {
-    g_autoptr(CliLvmHosts) hosts = cli_lvm_hosts_read(title, error);
-    if (!hosts)
-        return NULL;
-    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, error);
-    if (!group) {
-        g_prefix_error(error, "%s: pool %s: ", title, pool->name);
-        return NULL;
-    }
-    g_autoptr(xmlDoc) later = cli_lvm_mark_query(error);
-    if (!later || !cli_lvm_hosts_survey(hosts, title, pool->name, FALSE, error))
-        return NULL;
-    g_auto(CliLvmMark) before = cli_lvm_mark_parse(hosts->cib, pool->name),
-                       after = cli_lvm_mark_parse(later, pool->name);
-    if (before.version == after.version) /* otherwise hactl has changed it just now */
-        cli_lvm_change_warn(title, group, after.version);
-    for (guint i = 0; i < group->volumes->len; i++)
-        add_volume(list, pool->name, group->volumes->pdata[i], hosts);
-    return g_steal_pointer(&group);
-}
-
-static void add_space(JsonBuilder *json, GString *text, const char *pool, const CliLvmGroup *group)
-{
-    g_autofree char *available = cli_format_mib(group->free_bytes >> 20),
-                    *size = cli_format_mib(group->size_bytes >> 20);
-    g_string_append_printf(text, "pool %s: %s of %s free\n", pool, available, size);
+    g_autofree char *available = cli_format_mib(volumes->free_bytes >> 20),
+                    *size = cli_format_mib(volumes->total_bytes >> 20);
+    gboolean known = volumes->total_bytes != CLI_VOLUME_UNKNOWN;
+    if (known)
+        g_string_append_printf(text, "pool %s: %s of %s free\n", pool, available, size);
+    else
+        g_string_append_printf(text, "pool %s: its free space is not known\n", pool);
     json_builder_begin_object(json);
     cli_json_text(json, "name", pool);
-    cli_json_int(json, "size_bytes", (gint64)group->size_bytes);
-    cli_json_int(json, "free_bytes", (gint64)group->free_bytes);
+    cli_json_known(json, "size_bytes", known, (gint64)volumes->total_bytes);
+    cli_json_known(json, "free_bytes", known, (gint64)volumes->free_bytes);
     json_builder_end_object(json);
 }
 
@@ -119,7 +126,7 @@ static CliExit cmd_volume_list(CliRun *run, GError **error)
 {
     const char *title = run->verb->name;
     g_autoptr(WireResult) result = cli_setup_root(title, error) ? cli_client_view(title, error) : NULL;
-    g_autoptr(GHashTable) users = result ? users_of(result->view, title, error) : NULL;
+    g_autoptr(GPtrArray) users = result ? users_of(result->view, title, error) : NULL;
     if (!users)
         return cli_error_exit(*error);
     g_autoptr(GPtrArray) pools = cli_pool_all(result->view);
@@ -134,12 +141,14 @@ static CliExit cmd_volume_list(CliRun *run, GError **error)
     json_builder_begin_array(spaces);
     for (guint i = 0; i < pools->len; i++) {
         const HaPoolSpec *pool = pools->pdata[i];
-        if (pool->kind != HA_POOL_KIND_LVM)
+        g_auto(CliVolumeList) volumes = {0};
+        if (cli_volume_is_file(pool))
             continue;
-        g_autoptr(CliLvmGroup) group = add_pool(&(List){users, table, json}, pool, title, error);
-        if (!group)
+        if (!cli_volume_list(pool, title, &volumes, error))
             return cli_error_exit(*error);
-        add_space(spaces, footer, pool->name, group);
+        for (guint k = 0; k < volumes.entries->len; k++)
+            add_volume(&(List){users, table, json}, pool->name, volumes.entries->pdata[k]);
+        add_space(spaces, footer, pool->name, &volumes);
     }
     json_builder_set_member_name(json_builder_end_array(json), "pools");
     json_builder_end_object(json_builder_add_value(json, json_builder_get_root(json_builder_end_array(spaces))));
@@ -147,7 +156,7 @@ static CliExit cmd_volume_list(CliRun *run, GError **error)
     if (run->options.json)
         cli_json_print(json, TRUE);
     else
-        printf("%s%s", out->str, footer->len ? footer->str : "the cluster has no LVM pool\n");
+        printf("%s%s", out->str, footer->len ? footer->str : "the cluster has no LVM or RBD pool\n");
     return CLI_EXIT_DONE;
 }
 
@@ -163,15 +172,24 @@ static gboolean check_unused(const char *path, const char *title, GError **error
     return users && !user;
 }
 
-static gboolean check_exists(const HaPoolSpec *pool, const char *name, const char *title, GError **error)
+static gboolean check_exists(const HaPoolSpec *pool, const char *path, const char *title, GError **error)
 {
-    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, error);
-    if (!group)
-        g_prefix_error(error, "%s: pool %s: ", title, pool->name);
-    else if (!cli_lvm_group_find(group, name))
+    gboolean exists = FALSE;
+    if (cli_volume_exists(pool, path, title, &exists, error) && !exists)
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "%s: the pool %s has no volume %s; run 'hactl volume list' to see its volumes", title, pool->name, name);
-    return group && cli_lvm_group_find(group, name);
+            "%s: the pool %s has no volume %s; run 'hactl volume list' to see its volumes", title, pool->name,
+            strrchr(path, '/') + 1);
+    return exists;
+}
+
+/* Returns: (transfer full) as 'volume list' shows it; NULL if @typed is no volume. */
+static char *volume_path(const char *typed)
+{
+    g_autofree char *pool = NULL, *name = NULL;
+    g_auto(GStrv) parts = ha_rbd_split(typed);
+    if (parts)
+        return parts[2] ? g_strdup(typed) : NULL;
+    return ha_lvm_parse(typed, &pool, &name) ? ha_lvm_path(pool, name) : NULL;
 }
 
 static void record(const HaPoolSpec *pool, const char *name, const char *title)
@@ -190,22 +208,22 @@ static void record(const HaPoolSpec *pool, const char *name, const char *title)
 static CliExit cmd_volume_remove(CliRun *run, GError **error)
 {
     const char *title = run->verb->name;
-    g_autofree char *pool_name = NULL, *name = NULL;
-    if (!ha_lvm_parse(run->options.args[0], &pool_name, &name)) {
+    g_autofree char *path = volume_path(run->options.args[0]);
+    if (!path) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "%s: %s is not a volume of an LVM pool; give its path as 'hactl volume list' shows it", title,
+            "%s: %s is not a volume of an LVM or RBD pool; give its path as 'hactl volume list' shows it", title,
             run->options.args[0]);
         return CLI_EXIT_USAGE;
     }
-    g_autofree char *path = ha_lvm_path(pool_name, name);
+    const char *name = strrchr(path, '/') + 1;
     g_autofree char *stake = g_strdup_printf("This deletes %s and all data on it.\n", path);
     g_autoptr(HaPoolSpec) pool = cli_setup_root(title, error) ? cli_pool_of_path(path, title, error) : NULL;
-    if (!pool || !check_exists(pool, name, title, error) || !check_unused(path, title, error))
+    if (!pool || !check_exists(pool, path, title, error) || !check_unused(path, title, error))
         return cli_error_exit(*error);
     /* The admin may take long to answer. */
     if (!run->options.yes && (!cli_ask_name(title, stake, name, error) || !check_unused(path, title, error)))
         return cli_error_exit(*error);
-    if (!cli_lvm_volume_remove(title, pool, path, NULL, FALSE, error))
+    if (!cli_volume_remove(pool, path, NULL, title, error))
         return cli_error_exit(*error);
     record(pool, name, title);
     printf("%s was removed\n", path);
@@ -216,9 +234,9 @@ const CliVerb cmd_verb_volume_list = {
     .subject = CLI_SUBJECT_HOSTS,
     .name = "volume list",
     .arguments = "",
-    .summary = "List the volumes of the LVM pools, and their free space",
+    .summary = "List the volumes of the LVM and RBD pools, and their free space",
     .about = "It shows which VM has each volume as a disk, and on which hosts the volume is active. See " HACTL_DOC_DIR
-             "/lvm.md.",
+             "/lvm.md and " HACTL_DOC_DIR "/ceph.md.",
     .options =
         (const CliOption[]){
             CLI_NO_HEADINGS,
@@ -235,7 +253,7 @@ const CliVerb cmd_verb_volume_remove = {
     .arguments = "PATH",
     .args_min = 1,
     .args_max = 1,
-    .summary = "Delete a volume of an LVM pool that no VM uses",
+    .summary = "Delete a volume of an LVM or RBD pool that no VM uses",
     .about = "It is refused while the volume is in a VM's definition, is active on a host, or a host cannot be asked. "
              "You confirm by typing the volume's name.",
     .options =

@@ -4,6 +4,7 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_lease.h"
 #include "agent/core/model/ha_option.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/storage/ha_beat.h"
 
 #include <string.h>
@@ -38,14 +39,42 @@ static gboolean add_mounts(GString *text, const HaView *view, const HaReport *re
     return text->len > before;
 }
 
+/* Hosts share some addresses, such as that of libvirt's default network, and a floating one may have moved. */
+static gboolean is_elsewhere(const HaView *view, const char *node, const char *address)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const char *other = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        const HaViewReport *last = ha_view_last_report(view, other);
+        last = last ? last : ha_view_parting(view, other);
+        if (last && !g_str_equal(other, node) && ha_facts_find(last->report->facts, HA_RBD_ADDRESS_FACT, address))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+static gboolean add_addresses(GString *text, const HaView *view, const HaReport *report)
+{
+    guint first = 0, n = ha_facts_of(report->facts, HA_RBD_ADDRESS_FACT, &first);
+    gsize before = text->len;
+
+    for (guint i = first; i < first + n; i++) {
+        const char *address = ((const HaFact *)report->facts->pdata[i])->subject;
+        if (!is_elsewhere(view, report->node, address))
+            add_line(text, (const char *const[]){"address", address, report->node, NULL});
+    }
+    return text->len > before;
+}
+
 static void add_host(GString *text, const HaView *view, const HaFailover *failover)
 {
     const HaViewReport *last = ha_view_parting(view, failover->node);
     gint64 lost_s = view->now_s - failover->declared_ms / 1000;
 
     if (!last || failover->rebooted || failover->state == HA_FAILOVER_VOID || failover->state == HA_FAILOVER_DONE ||
-        lost_s > LISTED_S || (view->now_ms - last->at_ms) / 1000 > lost_s + REPORTED_S ||
-        !add_mounts(text, view, last->report))
+        lost_s > LISTED_S || (view->now_ms - last->at_ms) / 1000 > lost_s + REPORTED_S)
+        return;
+    gboolean nfs = ha_option_of(view->config, HA_OPTION_NFS_RELEASE) && add_mounts(text, view, last->report);
+    if (!add_addresses(text, view, last->report) && !nfs)
         return;
     HaBeatVerdict beat = ha_beat_judge(view, failover->node);
     if (ha_beat_lives(beat.sign))
@@ -60,9 +89,8 @@ static void add_host(GString *text, const HaView *view, const HaFailover *failov
 char *ha_leases_text(const HaView *view, const HaFailovers *failovers)
 {
     GString *text = g_string_new(NULL);
-    gboolean wanted = view->config && ha_option_of(view->config, HA_OPTION_NFS_RELEASE);
 
-    for (guint i = 0; wanted && i < view->config->nodes->len; i++) {
+    for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         const HaFailover *failover = ha_failovers_newest(failovers, node);
         if (failover && !ha_view_last_report(view, node))
@@ -81,19 +109,44 @@ static GStrv fields_after(const char *line, const char *kind, const char *key, g
     return fields && g_strv_length(fields) == n ? g_steal_pointer(&fields) : NULL;
 }
 
-char *ha_leases_host(const char *text, const char *vm)
+static char *only_host(const char *text, const char *kind, const char *key)
 {
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
     g_autofree char *host = NULL;
 
     for (char **line = lines; *line; line++) {
-        g_auto(GStrv) fields = fields_after(*line, "vm", vm, 1);
+        g_auto(GStrv) fields = fields_after(*line, kind, key, 1);
         if (fields && host)
             return NULL; /* either of the two may hold the lock */
         if (fields)
             host = g_uri_unescape_string(fields[0], NULL);
     }
     return g_steal_pointer(&host);
+}
+
+char *ha_leases_host(const char *text, const char *vm)
+{
+    return only_host(text, "vm", vm);
+}
+
+gboolean ha_leases_has_address(const char *text, const char *node, const char *address)
+{
+    g_autofree char *owner = only_host(text, "address", address);
+
+    return g_strcmp0(owner, node) == 0;
+}
+
+char *ha_leases_ceph_address(const char *client)
+{
+    static const char *const protocols[] = {"v1:", "v2:", "any:"};
+
+    for (gsize i = 0; i < G_N_ELEMENTS(protocols); i++)
+        client += g_str_has_prefix(client, protocols[i]) ? strlen(protocols[i]) : 0;
+    const char *port = strrchr(client, ':'), *nonce = port ? strchr(port, '/') : NULL;
+    gsize brackets = *client == '[';
+    if (!nonce || g_ascii_strtoull(nonce + 1, NULL, 10) == 0 || (gsize)(port - client) <= 2 * brackets)
+        return NULL;
+    return g_strndup(client + brackets, (gsize)(port - client) - 2 * brackets);
 }
 
 gboolean ha_leases_writes(const char *text, const char *node)

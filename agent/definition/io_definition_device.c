@@ -6,6 +6,7 @@
 #include "agent/core/migration/ha_carry.h"
 #include "agent/core/settings/ha_lvm.h"
 #include "agent/definition/io_definition_blocker.h"
+#include "agent/definition/io_definition_disk.h"
 
 typedef struct {
     IoDefinitionShared is_shared;
@@ -194,7 +195,10 @@ static gboolean read_network(Reader *reader, const xmlNode *source, GError **err
         if (address)
             g_ptr_array_add(addresses, address);
     }
-    if (addresses->len > 0) {
+    g_autofree char *pooled = io_definition_rbd_path(source);
+    if (pooled) {
+        add_storage(reader, g_strndup(pooled, (gsize)(strrchr(pooled, '/') - pooled)));
+    } else if (addresses->len > 0) {
         g_autofree char *list = join_sorted(addresses);
         add_storage(reader, g_strdup_printf("%s://%s", protocol, list));
     } else if (n_hosts == 0 && strcmp(protocol, "rbd") == 0) { /* the monitors are in the hosts' ceph.conf */

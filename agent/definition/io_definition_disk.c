@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_definition_disk.h"
 
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/storage/ha_disk.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/definition/io_definition_device.h"
@@ -36,8 +37,23 @@ static char *host_name(const char *protocol, const xmlNode *host)
     return g_strdup_printf("%s:%s", lower, port && *port ? port : default_port(protocol));
 }
 
+char *io_definition_rbd_path(const xmlNode *source)
+{
+    const char *image = io_xml_attr(source, "name");
+
+    if (!image || !io_xml_attr_is(source, "protocol", "rbd") || io_xml_child(source, "host"))
+        return NULL;
+    g_autofree char *pool = ha_rbd_name_of_conf(io_xml_attr(io_xml_child(source, "config"), "file"));
+    g_autofree char *path = pool && strchr(image, '/') ? ha_rbd_path(pool, image) : NULL;
+    return ha_rbd_is_pooled(path) ? g_steal_pointer(&path) : NULL;
+}
+
 static char *network_name(const xmlNode *source)
 {
+    char *pooled = io_definition_rbd_path(source);
+
+    if (pooled)
+        return pooled;
     g_autofree char *protocol = io_xml_copy_attr(source, "protocol");
     g_autofree char *name = io_xml_copy_attr(source, "name");
     g_autoptr(GPtrArray) hosts = g_ptr_array_new_with_free_func(g_free);
@@ -61,6 +77,8 @@ static char *network_name(const xmlNode *source)
 
 char *io_definition_path_name(const char *path)
 {
+    if (ha_rbd_is_url(path))
+        return g_strdup(path);
     g_autofree char *written = g_canonicalize_filename(path, "/"), *node = io_mount_resolve(path);
 
     return io_device_name("", written, node);

@@ -17,7 +17,12 @@
  */
 char *io_definition_disk_name(const xmlNode *disk);
 
-/** io_definition_path_name - the same of a file or device by its absolute path. Returns: (transfer full). */
+/** io_definition_rbd_path - the same of a <source> that is a volume of an RBD pool (ha_rbd.h). @source: nullable.
+ * Returns: (transfer full); NULL for any other. */
+char *io_definition_rbd_path(const xmlNode *source);
+
+/** io_definition_path_name - the same of a file or device by its absolute path, or of a volume of an RBD pool.
+ * Returns: (transfer full). */
 char *io_definition_path_name(const char *path);
 
 /** io_definition_disk_is_own - does the VM write to this <disk>, and share it with nobody? Neither <readonly/>,

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_snapshots.h"
 
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/definition/io_definition_disk.h"
 
 #include <string.h>
 
-static const char *const state_words[IO_SNAPSHOT_STATES] = {"complete", "creating", "deleting"};
+static const char *const state_words[IO_SNAPSHOT_STATES] = {"complete", "creating", "deleting", "reverting"};
 
 const char *io_snapshot_state_word(IoSnapshotState state)
 {
@@ -41,6 +42,13 @@ void io_snapshots_free(IoSnapshots *snapshots)
     g_ptr_array_unref(snapshots->list);
     g_ptr_array_unref(snapshots->leftovers);
     g_free(snapshots);
+}
+
+gboolean io_snapshots_are_rbd(const IoSnapshots *snapshots)
+{
+    const IoSnapshot *first = snapshots->list->len ? snapshots->list->pdata[0] : NULL;
+
+    return first && first->disks->len && ha_rbd_is_url(((const IoSnapshotDisk *)first->disks->pdata[0])->image);
 }
 
 IoSnapshot *io_snapshots_add(IoSnapshots *snapshots, const char *name)
@@ -109,10 +117,10 @@ static char *uuid_of(const xmlNode *root)
 /* A state that a later version has introduced counts as unfinished. */
 static IoSnapshotState read_state(const xmlNode *node)
 {
-    if (io_xml_attr_is(node, "state", state_words[IO_SNAPSHOT_COMPLETE]))
-        return IO_SNAPSHOT_COMPLETE;
-    return io_xml_attr_is(node, "state", state_words[IO_SNAPSHOT_DELETING]) ? IO_SNAPSHOT_DELETING
-                                                                            : IO_SNAPSHOT_CREATING;
+    for (IoSnapshotState state = 0; state < IO_SNAPSHOT_STATES; state++)
+        if (io_xml_attr_is(node, "state", state_words[state]))
+            return state;
+    return IO_SNAPSHOT_CREATING;
 }
 
 static void read_snapshot(const xmlNode *node, IoSnapshot *snapshot)
@@ -328,7 +336,8 @@ static void describe_top(GString *tops, const char *target, const xmlNode *disk)
     g_string_append_printf(tops, "%s %s", target, format ? format : "raw");
     for (const xmlNode *image = disk && io_definition_disk_is_own(disk) ? disk : NULL; image;
          image = io_xml_child(image, "backingStore")) {
-        const char *file = io_xml_attr(io_xml_child(image, "source"), "file");
+        g_autofree char *volume = io_definition_rbd_path(io_xml_child(image, "source"));
+        const char *file = volume ? volume : io_xml_attr(io_xml_child(image, "source"), "file");
         g_string_append_printf(tops, " %s", file ? file : "-");
     }
     g_string_append_c(tops, '\n');
@@ -347,6 +356,7 @@ static void describe(const xmlNode *root, const IoSnapshots *snapshots, HaNeeds 
     }
     for (guint i = 0; !needs->snapshot_unfinished && i < snapshots->list->len; i++) {
         const IoSnapshot *one = snapshots->list->pdata[i];
+        needs->snapshot_reverting = one->state == IO_SNAPSHOT_REVERTING;
         if (one->state != IO_SNAPSHOT_COMPLETE) /* the name goes into a command, and a manifest can hold any */
             needs->snapshot_unfinished =
                 g_strcanon(g_strdup(one->name), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-", '_');

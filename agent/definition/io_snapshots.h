@@ -7,6 +7,8 @@
  *     web.qcow2 <- web.snap-1f0c22aa.qcow2 <- web.snap-77b01e3d.qcow2 (the VM writes here)
  *     image of A   overlay of A, image of B   overlay of B
  *
+ * The volumes of RBD pools have Ceph's own snapshots instead. A VM's snapshots are all of one sort.
+ *
  * The record names the VM's UUID, so a copy of the definition that is used for another VM has no snapshots.
  */
 #ifndef IO_SNAPSHOTS_H
@@ -22,15 +24,16 @@
 
 typedef enum {
     IO_SNAPSHOT_COMPLETE,
-    IO_SNAPSHOT_CREATING, /* the definition names the overlays; the running VM may not use them yet */
-    IO_SNAPSHOT_DELETING, /* the images may hold a part of their overlays */
+    IO_SNAPSHOT_CREATING,  /* the definition names the overlays; the running VM may not use them yet */
+    IO_SNAPSHOT_DELETING,  /* the images may hold a part of their overlays */
+    IO_SNAPSHOT_REVERTING, /* of RBD: the disks may be of different ages, so the VM must not start */
     IO_SNAPSHOT_STATES
 } IoSnapshotState;
 
 typedef struct {
     char *target;  /* vda */
     char *image;   /* holds the snapshot's content */
-    char *overlay; /* created by hactl */
+    char *overlay; /* created by hactl; of RBD: IMAGE@SNAPSHOT */
 } IoSnapshotDisk;
 
 typedef struct {
@@ -65,6 +68,9 @@ char *io_snapshot_summary(const IoSnapshot *snapshot);
 
 /** io_snapshots_set_genid - the definition @xml with this VM generation ID, if it has one. Returns: (transfer full). */
 char *io_snapshots_set_genid(const char *xml, const char *id);
+
+/** io_snapshots_are_rbd - are there any, and are they Ceph's? */
+gboolean io_snapshots_are_rbd(const IoSnapshots *snapshots);
 
 /** io_snapshots_add - append a snapshot without disks. Returns: borrowed. */
 IoSnapshot *io_snapshots_add(IoSnapshots *snapshots, const char *name);

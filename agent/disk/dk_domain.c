@@ -60,6 +60,11 @@ DkDisk *dk_disk_parse(const char *xml)
     return doc ? disk_new(io_xml_root(doc)) : NULL;
 }
 
+const char *dk_disk_path(const DkDisk *disk)
+{
+    return disk->path ? disk->path : disk->name;
+}
+
 DkImageAt dk_disk_image(const DkDisk *disk)
 {
     return (DkImageAt){disk->name, disk->address, disk->secret, disk->format};

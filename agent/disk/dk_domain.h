@@ -26,6 +26,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(DkDisk, dk_disk_free)
 
 /** dk_disk_parse - one <disk>, as dk_place_xml makes it. Returns: (transfer full); NULL: it is no XML. */
 DkDisk *dk_disk_parse(const char *xml);
+/** dk_disk_path - Returns: borrowed: its path as written, or else its URL. */
+const char *dk_disk_path(const DkDisk *disk);
 /** dk_disk_image - Returns: its texts are borrowed. */
 DkImageAt dk_disk_image(const DkDisk *disk);
 

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_place.h"
 
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/util/ha_vm_name.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/base/io_xml.h"
+#include "agent/image/io_rbd.h"
 
 #include <gio/gio.h>
 #include <string.h>
@@ -119,6 +121,22 @@ static DkPlace *server_new(const char *text, const char **ret_remedy)
     return place;
 }
 
+static DkPlace *pooled_new(const char *path, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    g_autoptr(IoRbd) rbd = io_rbd_of_path(path, &why);
+
+    if (rbd == NULL || rbd->image == NULL) {
+        g_set_error(error, DK_COPY_ERROR, 0, "'%s' is not a valid target for a disk%s%s", path, why ? ": " : "; ",
+            why ? why->message : "specify the pool by its name");
+        return NULL;
+    }
+    DkPlace *place = g_new0(DkPlace, 1);
+    place->kind = DK_PLACE_SERVER;
+    place->source = io_rbd_source_xml(rbd);
+    return place;
+}
+
 /* ---- any ---- */
 
 /* XML has no word for some signs. */
@@ -136,6 +154,8 @@ DkPlace *dk_place_parse(const char *text, GError **error)
     const char *remedy = FORMS;
     g_autoptr(DkPlace) place = NULL;
 
+    if (g_utf8_validate(text, -1, NULL) && ha_rbd_is_pooled(text))
+        return pooled_new(text, error);
     if (g_utf8_validate(text, -1, NULL))
         place = *path == '/' ? path_new(path) : server_new(text, &remedy);
     if (place && can_be_defined(place))

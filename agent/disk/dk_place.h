@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* dk_place - parse the destination of a storage move as an admin types it: a directory, a block device or a server's
- * export. Pure. */
+ * export. Pure, except that a volume of an RBD pool gets its login from this host's files. */
 #ifndef DK_PLACE_H
 #define DK_PLACE_H
 

@@ -3,6 +3,7 @@
 
 #include "agent/core/migration/ha_carry.h"
 #include "agent/core/settings/ha_lvm.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/mount/io_mount.h"
 #include "agent/image/io_trail.h"
 #include "agent/disk/dk_domain.h"
@@ -159,6 +160,8 @@ static gboolean give_up_source(DkRun *run, GError **error)
     const DkCopy *copy = run->copy;
 
     leave_trail(run);
+    if (copy->source != DK_SOURCE_KEEP && ha_rbd_is_pooled(copy->from))
+        return run->outside->set_aside(copy, &run->state.where, error);
     if (copy->source != DK_SOURCE_KEEP && ha_lvm_parse(copy->from_address, NULL, NULL)) {
         (void)io_lvm_deactivate_path("", copy->from_address, NULL); /* an active volume keeps its name */
         return run->outside->set_aside(copy, &run->state.where, error);

@@ -4,6 +4,7 @@
 #include "agent/disk/dk_snapshot_guest.h"
 #include "agent/disk/dk_snapshot_marks.h"
 
+#include "agent/disk/dk_snapshot_rbd.h"
 #include "agent/local/io_firmware.h"
 #include "agent/state/st_file.h"
 
@@ -37,13 +38,14 @@ static gboolean check_defined(const DkWork *work, const char *xml, GError **erro
 }
 
 /* @disks: DkDisk*: of the definition. */
-static gboolean check(DkWork *work, const GPtrArray *disks, GError **error)
+static gboolean check(DkWork *work, const GPtrArray *disks, gboolean *ret_rbd, GError **error)
 {
     const DkSnapshotOrder *order = work->order;
     guint own = 0;
 
     if (!dk_work_check_current(work, error) ||
-        !dk_plan_accept(dk_snapshot_check_unfinished(order->vm, work->record, NULL), error))
+        !dk_plan_accept(dk_snapshot_check_unfinished(order->vm, work->record, NULL), error) ||
+        !dk_plan_accept(dk_snapshot_check_sorts(order->vm, disks, ret_rbd), error))
         return FALSE;
     if (io_snapshots_find(work->record, order->name, NULL))
         return dk_plan_accept(
@@ -53,7 +55,7 @@ static gboolean check(DkWork *work, const GPtrArray *disks, GError **error)
     for (guint i = 0; i < disks->len; i++) {
         const DkDisk *disk = disks->pdata[i];
         own += disk->own;
-        if (disk->own && !check_disk(work, disk, error))
+        if (disk->own && !*ret_rbd && !check_disk(work, disk, error))
             return FALSE;
     }
     if (own == 0)
@@ -120,9 +122,16 @@ static gboolean define(DkWork *work, const GPtrArray *disks, IoSnapshot *snapsho
     return FALSE;
 }
 
+static gboolean define_rbd(DkWork *work, const GPtrArray *disks, IoSnapshot *snapshot, GError **error)
+{
+    dk_rbd_add(snapshot, disks);
+    return copy_firmware(work, snapshot, error) && check_size(work, error) && dk_work_check(work, error) &&
+           dk_work_write(work, error);
+}
+
 static gboolean switch_over(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError **error)
 {
-    if (!dk_guest_switch(work, snapshot, freeze, error))
+    if (!(io_snapshots_are_rbd(work->record) ? dk_rbd_take : dk_guest_switch)(work, snapshot, freeze, error))
         return FALSE;
     snapshot->created_s = g_get_real_time() / G_USEC_PER_SEC;
     snapshot->state = IO_SNAPSHOT_COMPLETE;
@@ -154,16 +163,17 @@ gboolean dk_snapshot_create(
     if (!dk_plan_accept(dk_snapshot_check_text(order->name, description), error) || !dk_work_open(&work, order, error))
         return FALSE;
     g_autoptr(GPtrArray) disks = dk_domain_disks(work.xml);
-    if (!check(&work, disks, error))
+    gboolean rbd = FALSE;
+    if (!check(&work, disks, &rbd, error))
         return FALSE;
     IoSnapshot *snapshot = io_snapshots_add(work.record, order->name);
     snapshot->description = g_strdup(description);
     snapshot->created_s = g_get_real_time() / G_USEC_PER_SEC;
     snapshot->running = order->running;
-    snapshot->state = order->running ? IO_SNAPSHOT_CREATING : IO_SNAPSHOT_COMPLETE;
-    if (!define(&work, disks, snapshot, error))
+    snapshot->state = order->running || rbd ? IO_SNAPSHOT_CREATING : IO_SNAPSHOT_COMPLETE;
+    if (!(rbd ? define_rbd : define)(&work, disks, snapshot, error))
         return FALSE;
-    if (order->running && !switch_over(&work, snapshot, freeze, error)) {
+    if (snapshot->state == IO_SNAPSHOT_CREATING && !switch_over(&work, snapshot, freeze, error)) {
         undo(&work, error);
         return FALSE;
     }

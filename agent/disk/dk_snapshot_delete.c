@@ -2,6 +2,7 @@
 /* A commit changes only what the overlay hides, so the chain shows the same disk throughout. The snapshot itself is
  * ruined by the first write, which is why it is marked beforehand. Every step can be repeated. */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/disk/dk_snapshot_rbd.h"
 #include "agent/image/io_overlay.h"
 #include "agent/image/io_trail.h"
 #include "agent/disk/dk_snapshot_marks.h"
@@ -270,7 +271,11 @@ gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error)
     g_auto(Deletion) deletion = {0};
     g_autoptr(GError) why = NULL;
 
-    if (!deletion_open(&deletion, order, error) || !check(&deletion, error))
+    if (!deletion_open(&deletion, order, error))
+        return FALSE;
+    if (io_snapshots_are_rbd(deletion.work.record))
+        return dk_rbd_delete(&deletion.work, deletion.index, error);
+    if (!check(&deletion, error))
         return FALSE;
     if (mark(&deletion, &why) && dk_marks_merge(deletion.snapshot, &why) && merge_all(&deletion, &why) &&
         drop_record(&deletion, &why)) {
@@ -287,7 +292,7 @@ gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error)
 /* Otherwise the storage is not touched, since it may be gone. */
 static gboolean may_have_left_overlays(const DkWork *work)
 {
-    for (guint i = 0; i < work->record->list->len; i++) {
+    for (guint i = 0; !io_snapshots_are_rbd(work->record) && i < work->record->list->len; i++) {
         const IoSnapshot *snapshot = work->record->list->pdata[i];
         for (guint j = 0; j < snapshot->disks->len; j++) {
             const IoSnapshotDisk *disk = snapshot->disks->pdata[j];
@@ -303,7 +308,16 @@ gboolean dk_snapshot_forget(const DkSnapshotOrder *order, GError **error)
 {
     g_auto(Deletion) deletion = {0};
 
-    return deletion_open(&deletion, order, error) && (!order->running || dk_guest_check_idle(&deletion.work, error)) &&
+    if (!deletion_open(&deletion, order, error))
+        return FALSE;
+    gboolean reverting = deletion.snapshot->state == IO_SNAPSHOT_REVERTING;
+    if (reverting && !dk_rbd_may_forget(&deletion.work, deletion.snapshot, error))
+        return FALSE;
+    if (reverting)
+        g_string_append(order->remarks, "its revert was not finished, so the disks may be damaged or of different "
+                                        "ages; revert to another snapshot, "
+                                        "or restore a backup, before you start the VM\n");
+    return (!order->running || dk_guest_check_idle(&deletion.work, error)) &&
            (!may_have_left_overlays(&deletion.work) || dk_marks_retire(&deletion.work, error)) &&
            drop_record(&deletion, error);
 }

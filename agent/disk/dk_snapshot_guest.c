@@ -168,6 +168,43 @@ static gboolean pause_guest(DkWork *work, virDomainPtr domain, GError **error)
            (g_file_set_contents(path, "", 0, error) && dk_host_stop(&work->host, work->needs->uuid, TRUE, error));
 }
 
+gboolean dk_guest_pause(DkWork *work, GError **error)
+{
+    g_autoptr(virDomain) domain = find(work, error);
+
+    return domain && pause_guest(work, domain, error);
+}
+
+static char *freeze_file(const DkWork *work)
+{
+    return dk_copy_run_path(ST_DISK_RUNS, work->order->vm, "frozen");
+}
+
+gboolean dk_guest_freeze(DkWork *work)
+{
+    g_autofree char *path = freeze_file(work);
+    g_autoptr(GError) why = NULL;
+    g_autoptr(virDomain) domain = find(work, &why);
+
+    if (domain && !agent_responds(work, domain))
+        return FALSE;
+    if (domain && g_file_set_contents(path, "", 0, &why) &&
+        (virDomainFSFreeze(domain, NULL, 0, 0) >= 0 || fail("the guest agent failed", &why)))
+        return TRUE;
+    g_string_append_printf(work->order->remarks, "the guest's filesystems were not frozen: %s\n", why->message);
+    dk_guest_thaw(work);
+    return FALSE;
+}
+
+void dk_guest_thaw(DkWork *work)
+{
+    g_autofree char *path = freeze_file(work);
+
+    if (g_file_test(path, G_FILE_TEST_EXISTS) && dk_work_look(work, NULL)) /* a guest that has ended is not frozen */
+        thaw(work);
+    g_unlink(path);
+}
+
 gboolean dk_guest_resume(DkWork *work, GError **error)
 {
     g_autofree char *path = pause_file(work);

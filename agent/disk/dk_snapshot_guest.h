@@ -22,7 +22,15 @@ gboolean dk_guest_is_on(const DkWork *work, const char *target, const char *path
  */
 gboolean dk_guest_merge(DkWork *work, const IoSnapshotDisk *disk, GError **error);
 
-/** dk_guest_resume - resume the VM if dk_guest_merge paused it, even in an earlier process. */
+/** dk_guest_freeze - have the guest's agent freeze its filesystems. Returns: FALSE with a remark if it has not. */
+gboolean dk_guest_freeze(DkWork *work);
+/** dk_guest_thaw - undo that, even in a later process. A failure becomes a remark. */
+void dk_guest_thaw(DkWork *work);
+
+/** dk_guest_pause - pause the VM, unless somebody else has. */
+gboolean dk_guest_pause(DkWork *work, GError **error);
+
+/** dk_guest_resume - resume the VM if dk_guest_pause or dk_guest_merge paused it, even in an earlier process. */
 gboolean dk_guest_resume(DkWork *work, GError **error);
 
 #endif

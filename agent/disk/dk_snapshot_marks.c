@@ -26,7 +26,7 @@ void dk_marks_confirm(const DkWork *work)
     g_autoptr(IoLineage) lineage = io_lineage_read(work->xml);
     g_autoptr(IoSnapshots) record = io_snapshots_read(work->xml);
 
-    for (guint i = 0; i < lineage->model.disks->len; i++) {
+    for (guint i = 0; !io_snapshots_are_rbd(record) && i < lineage->model.disks->len; i++) {
         g_autoptr(GError) error = NULL;
         if (!confirm_disk(record, lineage->model.disks->pdata[i], &error))
             g_string_append_printf(work->order->remarks, "%s; when that is fixed, run 'hactl snapshot rescan %s'\n",

@@ -380,7 +380,7 @@ char *dk_snapshot_rescan(const DkSnapshotOrder *order, const char *use, GError *
     for (guint i = 0; i < lineage->model.disks->len; i++)
         if (!update_disk(&work, &lineage->model, lineage->model.disks->pdata[i], error))
             return NULL;
-    if (!dk_marks_retire(&work, error) || !update_record(&work, error))
+    if (!io_snapshots_are_rbd(work.record) && (!dk_marks_retire(&work, error) || !update_record(&work, error)))
         return NULL;
     g_autofree char *after = dk_work_preview(&work), *text = describe(&work, &lineage->model);
     gboolean changed = !g_str_equal(before, after);

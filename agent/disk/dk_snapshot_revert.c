@@ -2,6 +2,7 @@
 /* One write of the definition reverts all disks. It also records the discarded overlays, which are deleted afterwards.
  */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/disk/dk_snapshot_rbd.h"
 #include "agent/image/io_overlay.h"
 #include "agent/image/io_trail.h"
 #include "agent/disk/dk_snapshot_marks.h"
@@ -31,14 +32,16 @@ static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GErro
 static IoSnapshot *check(DkWork *work, guint later_max, guint *ret_index, GError **error)
 {
     IoSnapshot *snapshot = dk_work_find(work, ret_index, error);
-
+    const char *repeated = snapshot && snapshot->state == IO_SNAPSHOT_REVERTING ? snapshot->name : NULL;
     if (!snapshot || !dk_work_check_current(work, error) ||
-        !dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, NULL), error))
+        !dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, repeated), error))
         return NULL;
     if (work->record->list->len - *ret_index - 1 > later_max) {
         dk_plan_accept(g_strdup("the VM got another snapshot in the meantime; run the command again"), error);
         return NULL;
     }
+    if (io_snapshots_are_rbd(work->record))
+        return dk_rbd_check(work, snapshot, error) ? snapshot : NULL;
     for (guint i = 0; i < snapshot->disks->len; i++)
         if (!check_disk(work, snapshot->disks->pdata[i], error))
             return NULL;
@@ -143,6 +146,8 @@ gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GErro
     stopped.running = FALSE;
     if (!dk_work_open(&work, order, error) || !check(&work, later_max, &index, error))
         return FALSE;
+    if (io_snapshots_are_rbd(work.record))
+        return (!order->running || stop(&work, &stopped, later_max, error)) && dk_rbd_revert(&work, index, error);
     if (!add_overlays(&work, work.record->list->pdata[index], made, error) ||
         (order->running && !stop(&work, &stopped, later_max, error)) || !define(&work, index, made, error)) {
         dk_work_discard(&work, made);

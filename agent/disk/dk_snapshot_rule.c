@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_rule.h"
 
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/storage/ha_disk.h"
 #include "agent/core/util/ha_vm_name.h"
 #include "agent/definition/io_definition_disk.h"
@@ -39,6 +40,10 @@ char *dk_snapshot_check_unfinished(const char *vm, const IoSnapshots *snapshots,
 
     for (guint i = 0; i < snapshots->list->len; i++) {
         const IoSnapshot *one = snapshots->list->pdata[i];
+        if (one->state == IO_SNAPSHOT_REVERTING && g_strcmp0(one->name, except) != 0)
+            return g_strdup_printf(
+                "the revert to snapshot %s was interrupted; first run 'hactl snapshot revert %s %s --force'", one->name,
+                typed, one->name);
         if (one->state != IO_SNAPSHOT_COMPLETE && g_strcmp0(one->name, except) != 0)
             return g_strdup_printf("the %s of snapshot %s was interrupted; first run 'hactl snapshot delete %s %s'",
                 one->state == IO_SNAPSHOT_CREATING ? "creation" : "deletion", one->name, typed, one->name);
@@ -46,13 +51,32 @@ char *dk_snapshot_check_unfinished(const char *vm, const IoSnapshots *snapshots,
     return NULL;
 }
 
+char *dk_snapshot_check_sorts(const char *vm, const GPtrArray *disks, gboolean *ret_rbd)
+{
+    const DkDisk *rbd = NULL, *other = NULL;
+    g_autofree char *typed = ha_vm_name_typed(vm);
+
+    for (guint i = 0; i < disks->len; i++) {
+        const DkDisk *disk = disks->pdata[i];
+        if (disk->own)
+            *(ha_rbd_is_pooled(disk->name) ? &rbd : &other) = disk;
+    }
+    *ret_rbd = rbd != NULL;
+    return rbd && other
+               ? g_strdup_printf("disk %s is in an RBD pool and disk %s is not, and one snapshot cannot include "
+                                 "both; bring them together with 'hactl storage move %s --to POOL'",
+                     rbd->target, other->target, typed)
+               : NULL;
+}
+
 char *dk_snapshot_check_disk(const char *vm, const DkDisk *disk, gboolean shared)
 {
     g_autofree char *typed = ha_vm_name_typed(vm);
 
     if (!disk->is_file)
-        return g_strdup_printf("disk %s (%s) is not a file, and snapshots need qcow2 files, which LVM volumes, other "
-                               "block devices and network disks are not; use the snapshots of that storage instead",
+        return g_strdup_printf("disk %s (%s) is not a file, and snapshots need qcow2 files or volumes of an RBD pool, "
+                               "which LVM volumes, other block devices and other network disks are not; "
+                               "use the snapshots of that storage instead",
             disk->target, disk->name);
     if (!g_str_equal(disk->format, "qcow2"))
         return g_strdup_printf("disk %s (%s) has the format %s, and snapshots need qcow2; stop the VM, convert the "
@@ -138,7 +162,7 @@ static char *without_snapshots(const char *xml, const IoSnapshot *newest)
 
     for (guint i = 0; newest && i < disks->len; i++) {
         const char *target = ((const DkDisk *)disks->pdata[i])->target;
-        if (!io_snapshot_disk(newest, target))
+        if (!io_snapshot_disk(newest, target) || !((const DkDisk *)disks->pdata[i])->is_file)
             continue;
         g_autofree char *before = bare;
         bare = io_snapshots_set_chain(before, target, any, NULL);

@@ -14,8 +14,12 @@
 /** dk_snapshot_check_text - @description: nullable. */
 char *dk_snapshot_check_text(const char *name, const char *description);
 
-/** dk_snapshot_check_unfinished - is a snapshot half created or half deleted? @except: nullable: a name. */
+/** dk_snapshot_check_unfinished - is a snapshot half created, deleted or reverted to? @except: nullable: a name. */
 char *dk_snapshot_check_unfinished(const char *vm, const IoSnapshots *snapshots, const char *except);
+
+/** dk_snapshot_check_sorts - Ceph's snapshots and overlays do not mix. @disks: DkDisk*.
+ * @ret_rbd: the VM's own disks are in RBD pools. */
+char *dk_snapshot_check_sorts(const char *vm, const GPtrArray *disks, gboolean *ret_rbd);
 
 /** dk_snapshot_check_disk - can this writable disk have an overlay? @shared: all hosts can access its file. */
 char *dk_snapshot_check_disk(const char *vm, const DkDisk *disk, gboolean shared);

@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/settings/ha_lvm.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/storage/ha_server.h"
 #include "agent/state/st_file.h"
 
@@ -32,6 +33,10 @@ void io_storage_way(const char *key, IoStorageWay *ret_way)
     *ret_way = (IoStorageWay){.kind = IO_STORAGE_NOT_KNOWN};
     if (ha_needs_is_hosts(key)) {
         ret_way->kind = IO_STORAGE_BY_HOST;
+        return;
+    }
+    if (ha_rbd_is_pooled(key)) {
+        ret_way->kind = IO_STORAGE_BY_CEPH;
         return;
     }
     if (ha_lvm_pool_of_key(key)) {

@@ -14,6 +14,7 @@
 typedef enum {
     IO_STORAGE_BY_PATH,   /* something of a certain type has to be there */
     IO_STORAGE_BY_SERVER, /* one of its addresses has to answer */
+    IO_STORAGE_BY_CEPH,   /* an RBD pool: a login and a read have to succeed (io_rados.h) */
     IO_STORAGE_BY_HOST,   /* the host itself has it or not: io_host_probe.h */
     IO_STORAGE_NOT_KNOWN, /* of a later version */
 } IoStorageWayKind;

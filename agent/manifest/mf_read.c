@@ -466,7 +466,7 @@ typedef struct {
 
 static void take_pool_entry(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
 {
-    static const char *const known[] = {"nfs", "lvm", "dir", "clone", "path", "options", NULL};
+    static const char *const known[] = {"nfs", "lvm", "rbd", "dir", "clone", "path", "options", NULL};
     PoolEntry *entry = data;
     g_autofree char *where = g_strdup_printf("%s: %s", what, key->text);
     if (ha_pool_kind_find(key->text, &entry->kind)) {
@@ -492,7 +492,7 @@ static void take_pool(Reader *reader, const char *section, const MfNode *key, co
     if (reader->problems->n != before)
         return;
     if (entry.n_kinds != 1) {
-        WRONG(reader, key, "%s has %s; give it exactly one of nfs, lvm, dir and clone", what,
+        WRONG(reader, key, "%s has %s; give it exactly one of nfs, lvm, rbd, dir and clone", what,
             entry.n_kinds ? "several kinds of storage" : "no storage");
         return;
     }

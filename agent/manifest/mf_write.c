@@ -182,7 +182,7 @@ static void put_pools(Writer *writer, const GPtrArray *pools)
         put_text(writer, pool->name);
         begin_map(writer);
         put_pair(writer, ha_pool_kind_word(pool->kind), pool->source ? pool->source : pool->path);
-        if (pool->source && pool->path)
+        if (pool->source && pool->path && !ha_pool_spec_has_own_path(pool->kind))
             put_pair(writer, "path", pool->path);
         if (pool->options)
             put_pair(writer, "options", pool->options);

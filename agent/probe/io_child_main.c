@@ -6,6 +6,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#define CEPH_VISITS_MAX 100 /* librados may keep memory after each, so the program then starts again */
+
 static const struct {
     void (*run)(gconstpointer input, gpointer ret_result); /* @ret_result: zeros, to be filled */
     size_t input_bytes, result_bytes;
@@ -15,12 +17,14 @@ static const struct {
     [IO_CHILD_SLOTS] = {io_beat_work_slots, sizeof(IoBeatWork), sizeof(IoBeatSlots)},
     [IO_CHILD_LOCK] = {io_lock_work, sizeof(IoLockWork), sizeof(IoLockFound)},
     [IO_CHILD_OWNER] = {io_owner_work, sizeof(IoLockWork), sizeof(IoOwnerFound)},
+    [IO_CHILD_RADOS] = {io_rados_work, sizeof(IoRadosWork), sizeof(IoRadosFound)},
 };
 
-int main(void)
+int main(int argc, char **argv)
 {
     static IoChildQuestion question;
     static IoChildResult result;
+    unsigned ceph_visits = 0;
     ssize_t n;
     while ((n = recv(STDIN_FILENO, &question, sizeof question, 0)) > 0) {
         /* After an upgrade hactld may be older than this, until it is begun anew. */
@@ -31,6 +35,8 @@ int main(void)
         works[question.work].run(&question.input, &result);
         if (send(STDIN_FILENO, &result, works[question.work].result_bytes, MSG_NOSIGNAL) < 0)
             return 1;
+        if (question.work == IO_CHILD_RADOS && ++ceph_visits % CEPH_VISITS_MAX == 0)
+            execv(argv[0], argv); /* if that fails, this process goes on */
     }
     return n < 0;
 }

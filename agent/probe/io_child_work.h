@@ -13,6 +13,7 @@
 #include "agent/probe/io_lock_work.h"
 #include "agent/probe/io_look_work.h"
 #include "agent/probe/io_owner_work.h"
+#include "agent/probe/io_rados_work.h"
 
 typedef enum {
     IO_CHILD_LOOK,  /* IoLookWork, IoLookFound */
@@ -20,6 +21,7 @@ typedef enum {
     IO_CHILD_SLOTS, /* IoBeatWork, IoBeatSlots */
     IO_CHILD_LOCK,  /* IoLockWork, IoLockFound */
     IO_CHILD_OWNER, /* IoLockWork, IoOwnerFound */
+    IO_CHILD_RADOS, /* IoRadosWork, IoRadosFound */
     IO_CHILD_WORKS
 } IoChildWork;
 
@@ -29,6 +31,7 @@ typedef union {
     IoBeatSlots slots;
     IoLockFound lock;
     IoOwnerFound owner;
+    IoRadosFound rados;
 } IoChildResult;
 
 typedef struct {
@@ -37,6 +40,7 @@ typedef struct {
         IoLookWork look;
         IoBeatWork beat;
         IoLockWork lock;
+        IoRadosWork rados;
     } input; /* as long as the work's is */
 } IoChildQuestion;
 

@@ -52,7 +52,30 @@ static gboolean check_networks(gconstpointer in, GError **error)
 
 static WireType wire_networks = {NULL, &ha_networks_record, &hactl__networks__descriptor, .check = check_networks};
 
-WireType wire_pool_spec = {"pool", &ha_pool_spec_record, &hactl__pool_spec__descriptor};
+/* A leader with hactl 1.0 then refuses the pool, instead of dropping the whole request. */
+static void put_pool_kind(WireArena *arena, gconstpointer object, gpointer out)
+{
+    Hactl__PoolSpec *message = out;
+    if (message->kind < WIRE_POOL_KINDS_RELEASED)
+        return;
+    message->has_newer_kind = TRUE;
+    message->newer_kind = message->kind;
+    message->kind = HA_POOL_KIND_DIR;
+}
+
+HaPoolKind wire_pool_kind(const Hactl__PoolSpec *message)
+{
+    gboolean known = message->has_newer_kind && message->newer_kind < HA_POOL_KINDS;
+    return (HaPoolKind)(known ? message->newer_kind : message->kind);
+}
+
+static void read_pool_kind(gconstpointer in, gpointer object)
+{
+    ((HaPoolSpec *)object)->kind = wire_pool_kind(in);
+}
+
+WireType wire_pool_spec = {
+    "pool", &ha_pool_spec_record, &hactl__pool_spec__descriptor, .put = put_pool_kind, .read = read_pool_kind};
 
 static void read_manifest(gconstpointer in, gpointer object)
 {
@@ -60,7 +83,7 @@ static void read_manifest(gconstpointer in, gpointer object)
 }
 
 WireType wire_manifest = {"manifest", &ha_manifest_record, &hactl__manifest__descriptor, .read = read_manifest,
-    .parts = {&wire_group, &wire_networks, &wire_placement}};
+    .parts = {&wire_group, &wire_networks, &wire_placement, &wire_pool_spec}};
 
 /* ---- results ---- */
 

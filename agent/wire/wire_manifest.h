@@ -24,4 +24,9 @@ GBytes *wire_apply_build(const HaApply *apply, const GPtrArray *missing);
 /** wire_apply_upgrade - fill in the fields that the plan of an older hactld has only in its texts. */
 void wire_apply_upgrade(Hactl__Apply *apply);
 
+#define WIRE_POOL_KINDS_RELEASED (HA_POOL_KIND_CLONE + 1)
+
+/** wire_pool_kind - the kind of a pool's message, also one that hactl 1.0 does not know. */
+HaPoolKind wire_pool_kind(const Hactl__PoolSpec *message);
+
 #endif

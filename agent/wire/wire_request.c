@@ -32,7 +32,7 @@ static void read_images(gconstpointer in, gpointer object)
 }
 
 WireType wire_request = {"request", &ha_request_record, &hactl__request__descriptor, .put = put_request,
-    .read = read_images, .parts = {&wire_group, &wire_manifest, &wire_alert, &wire_placement}};
+    .read = read_images, .parts = {&wire_group, &wire_manifest, &wire_alert, &wire_placement, &wire_pool_spec}};
 
 WireType wire_fence_spec = {"fence", &ha_fence_spec_record, &hactl__fence_device__descriptor};
 

@@ -12,6 +12,10 @@
  * Some servers act on the first request, so all checks precede it.
  * A host that boots between these checks and the request has no VM yet, because Pacemaker computes no new transition
  * while this start runs.
+ *
+ * It also breaks that host's locks on the VM's RBD images, for which the guest's first write would wait 30 s. The same
+ * conditions hold, but in place of the second and the fourth, the lock's owner must have an address that only that host
+ * had. Ceph blocklists that one process, not the host.
  */
 #ifndef RA_LEASE_H
 #define RA_LEASE_H

@@ -7,13 +7,16 @@
 #include "agent/local/io_firmware.h"
 #include "agent/probe/io_look.h"
 #include "agent/local/io_storage_way.h"
+#include "agent/probe/io_rados.h"
 #include "resource-agents/common/ra_local.h"
 #include "resource-agents/common/ra_reach.h"
 
+#include <gio/gio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #define LOOK_MS 10000 /* at most: Pacemaker tries no other host meanwhile */
+#define CEPH_MS 45000 /* Ceph takes over 20 s to give up the OSDs of a host that has failed */
 #define CONNECT_MS 1000
 #define DEVICE_MS 20000 /* hosts watch a disk without a name for HA_DEVICE_STEADY_MS, and then tell each other */
 #define TRIES 3         /* a server that is being restarted costs no host its turn */
@@ -91,6 +94,26 @@ static void begin_look(Look *look)
 
 /* ---- servers ---- */
 
+static void on_ceph_found(const HaReportStorage *said G_GNUC_UNUSED, const char *reason, gpointer data)
+{
+    Look *look = data;
+
+    look->problem = g_strdup(reason);
+    (*look->pending)--;
+}
+
+static void begin_ceph(const RaEnv *env, Look *look)
+{
+    static const IoRadosHandler handler = {on_ceph_found, on_overdue, on_returned};
+    g_autoptr(GError) error = NULL;
+
+    look->timeout_ms = MAX(look->timeout_ms, (guint)MIN(CEPH_MS, ra_env_left_ms(env->end_us) / 2));
+    if (io_rados_begin(look->key, look->timeout_ms, &handler, look, &error))
+        (*look->pending)++;
+    else if (g_error_matches(error, G_IO_ERROR, G_IO_ERROR_NOT_INITIALIZED))
+        look->problem = g_strdup(error->message);
+}
+
 /* One of them is enough. */
 static gboolean any_listens(char *const *addresses, gint timeout_ms)
 {
@@ -155,6 +178,8 @@ char *ra_pool_check(const RaEnv *env, const GPtrArray *storage)
         io_storage_way(looks[i].key, &looks[i].way);
         if (looks[i].way.kind == IO_STORAGE_BY_PATH)
             begin_look(&looks[i]);
+        if (looks[i].way.kind == IO_STORAGE_BY_CEPH)
+            begin_ceph(env, &looks[i]);
     }
     while (pending)
         g_main_context_iteration(NULL, TRUE);

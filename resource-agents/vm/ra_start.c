@@ -245,6 +245,19 @@ static RaExit refuse_other_device(const RaEnv *env, const char *xml)
     return RA_ERR_INSTALLED;
 }
 
+/* By the stored definition: the XML for libvirt lacks the record of snapshots. */
+static RaExit refuse_half_reverted(const RaEnv *env)
+{
+    g_autofree char *stored = io_definition_store_read(env->definitions_dir, env->definition, NULL, NULL);
+    g_autoptr(HaNeeds) needs = stored ? io_definition_parse(stored, strlen(stored), nothing_is_asked, NULL) : NULL;
+    g_autofree char *why = ha_needs_start_refusal(needs);
+
+    if (why == NULL)
+        return RA_OK;
+    ra_exit_reason("%s", why);
+    return RA_ERR_INSTALLED;
+}
+
 static RaExit create(const RaEnv *env, MigHost *host)
 {
     gint64 now_us = g_get_monotonic_time();
@@ -263,6 +276,8 @@ static RaExit create(const RaEnv *env, MigHost *host)
         code = ra_local_definition(env, until_us, &xml, &domain);
     if (code == RA_OK)
         code = refuse_other_device(env, xml);
+    if (code == RA_OK)
+        code = refuse_half_reverted(env);
     if (code != RA_OK)
         return code;
     g_autofree char *renamed = ra_networks_start(env, xml);

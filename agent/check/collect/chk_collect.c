@@ -303,6 +303,8 @@ static void collect_definitions(ChkFacts *facts)
         if (facts->libvirt)
             chk_collect_rbd(xml, facts);
     }
+    if (facts->libvirt)
+        chk_collect_rbd_pools(facts);
 }
 
 static void take_lines(const IoRun *run, GPtrArray *names)

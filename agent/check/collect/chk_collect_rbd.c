@@ -1,44 +1,41 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/check/collect/chk_collect_rbd.h"
 
+#include "agent/core/settings/ha_pool_spec.h"
 #include "agent/core/util/ha_sorted.h"
-#include "agent/disk/dk_address.h"
-#include "agent/io/libvirt/io_secret.h"
-#include "agent/io/storage/io_rados.h"
+#include "agent/definition/io_definition_disk.h"
+#include "agent/probe/io_rados.h"
 
 #include <string.h>
 
-static char *monitors_of(const xmlNode *source)
+/* A pool's marker is written again, which shows that the client may write. */
+static void ask(const IoRbd *rbd, ChkFacts *facts)
 {
-    GString *list = g_string_new(NULL);
+    const char *place = rbd->conf ? rbd->conf : "ceph.conf";
+    g_autofree char *name =
+        g_strdup_printf("client.%s at %s", rbd->user ? rbd->user : "admin", rbd->monitors ? rbd->monitors : place);
+    g_autoptr(GError) error = NULL;
+    IoRadosFound found = {0}, written = {0};
 
-    for (const xmlNode *host = io_xml_child(source, "host"); host; host = io_xml_next(host, "host")) {
-        const char *name = io_xml_attr(host, "name"), *port = io_xml_attr(host, "port");
-        if (name)
-            g_string_append_printf(list, strchr(name, ':') ? "%s[%s]%s%s" : "%s%s%s%s", list->len ? "," : "", name,
-                port ? ":" : "", port ? port : "");
-    }
-    return g_string_free(list, list->len == 0);
+    if (ha_sorted_find(facts->rbd_clients, name) || ha_sorted_find(facts->rbd_logins, name))
+        return;
+    if (io_rados_visit(&(IoRadosVisit){rbd, rbd->id ? IO_RADOS_READ : IO_RADOS_LOGIN, TRUE}, &found, &error) &&
+        (!rbd->id || found.missing || io_rados_visit(&(IoRadosVisit){rbd, IO_RADOS_WRITE}, &written, &error)))
+        chk_probe_put(facts->rbd_clients, name, found.may_blocklist ? CHK_GOOD : CHK_BAD, NULL);
+    else
+        chk_probe_put(facts->rbd_logins, name, CHK_BAD, error->message);
 }
 
-static void ask(const xmlNode *disk, const xmlNode *source, ChkFacts *facts)
+static void ask_for_disk(const xmlNode *disk, ChkFacts *facts)
 {
-    const char *user = dk_address_user(disk), *conf = io_xml_attr(io_xml_child(source, "config"), "file");
-    g_autofree char *monitors = monitors_of(source), *secret = dk_address_secret(disk);
-    g_autofree char *name = g_strdup_printf("client.%s at %s", user ? user : "admin",
-        monitors ? monitors
-        : conf   ? conf
-                 : "ceph.conf");
+    g_autofree char *pooled = io_definition_rbd_path(io_xml_child(disk, "source"));
     g_autoptr(GError) error = NULL;
-    gboolean may = FALSE;
+    g_autoptr(IoRbd) rbd = pooled ? NULL : io_rbd_of_disk(disk, &error);
 
-    if (ha_sorted_find(facts->rbd_clients, name))
-        return;
-    g_autofree char *key_file = secret ? io_secret_file(secret, &error) : NULL;
-    if (!error && io_rados_may_blocklist(&(IoRadosLogin){user, key_file, monitors, conf}, &may, &error))
-        chk_probe_put(facts->rbd_clients, name, may ? CHK_GOOD : CHK_BAD, NULL);
-    else
-        chk_probe_put(facts->rbd_clients, name, CHK_UNKNOWN, error->message);
+    if (rbd)
+        ask(rbd, facts);
+    else if (error)
+        chk_probe_put(facts->rbd_clients, "the client of an RBD disk", CHK_UNKNOWN, error->message);
 }
 
 void chk_collect_rbd(const char *xml, ChkFacts *facts)
@@ -46,10 +43,21 @@ void chk_collect_rbd(const char *xml, ChkFacts *facts)
     g_autoptr(xmlDoc) doc = strstr(xml, "rbd") ? io_xml_parse(xml, -1, NULL) : NULL;
 
     for (const xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL); disk;
-         disk = io_xml_next(disk, "disk")) {
-        const xmlNode *source = io_xml_child(disk, "source");
-        if (io_xml_attr_is(source, "protocol", "rbd") && !io_xml_child(disk, "readonly") &&
+         disk = io_xml_next(disk, "disk"))
+        if (io_xml_attr_is(io_xml_child(disk, "source"), "protocol", "rbd") && !io_xml_child(disk, "readonly") &&
             !io_xml_attr_is(disk, "device", "cdrom"))
-            ask(disk, source, facts);
+            ask_for_disk(disk, facts);
+}
+
+/* hactld reports a pool that is not set up here. */
+void chk_collect_rbd_pools(ChkFacts *facts)
+{
+    g_autoptr(GPtrArray) pools = ha_pool_specs_read(facts->config);
+
+    for (guint i = 0; i < pools->len; i++) {
+        const HaPoolSpec *pool = pools->pdata[i];
+        g_autoptr(IoRbd) rbd = pool->kind == HA_POOL_KIND_RBD ? io_rbd_of_path(pool->path, NULL) : NULL;
+        if (rbd)
+            ask(rbd, facts);
     }
 }

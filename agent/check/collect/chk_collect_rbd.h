@@ -8,4 +8,7 @@
 /** chk_collect_rbd - ask Ceph once for each client and set of monitors. @xml: a VM's definition. */
 void chk_collect_rbd(const char *xml, ChkFacts *facts);
 
+/** chk_collect_rbd_pools - the same for the clients of the RBD pools in facts->config. */
+void chk_collect_rbd_pools(ChkFacts *facts);
+
 #endif

@@ -101,7 +101,8 @@ typedef struct {
     gboolean suspend_rules;
     gint64 within_s; /* a duration; 0: not given */
     gboolean cancel, resume;
-    char *nfs, *dir, *lvm, *clone;                        /* nullable: of a pool */
+    char *nfs, *dir, *lvm, *clone, *rbd;                  /* nullable: of a pool */
+    char *ceph_conf, *ceph_keyring;                       /* nullable */
     char *mount_options, *mount_path;                     /* nullable */
     char *pool;                                           /* nullable */
     char *image, *iso, *cloud_init, *os, *firmware;       /* nullable: of a new VM */

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
+#include "agent/definition/io_definition_disk.h"
 
 #define MIB (G_GUINT64_CONSTANT(1) << 20)
 
@@ -32,6 +33,9 @@ static char *network_source(const xmlNode *source)
 static char *disk_source(const xmlNode *source)
 {
     static const char *const paths[] = {"file", "dev", "dir", "path", NULL};
+    char *pooled = io_definition_rbd_path(source);
+    if (pooled)
+        return pooled;
     if (io_xml_attr(source, "protocol"))
         return network_source(source);
     if (io_xml_attr(source, "pool"))

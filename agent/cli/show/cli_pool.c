@@ -6,6 +6,7 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_pool_fault.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/util/ha_sorted.h"
 
 #include <string.h>
@@ -133,7 +134,7 @@ static gboolean are_same(const Hactl__ReportStorage *a, const Hactl__ReportStora
 {
     HaReportStorage one = {.inode = a->inode, .born_s = a->born_s, .total_bytes = a->total_bytes};
     HaReportStorage other = {.inode = b->inode, .born_s = b->born_s, .total_bytes = b->total_bytes};
-    return ha_pool_fault_same(&one, &other);
+    return ha_rbd_is_url(a->key) || ha_pool_fault_same(&one, &other);
 }
 
 static char *dispute_over(const Hactl__View *view, const Pool *pool)

@@ -54,7 +54,7 @@ static void add_row(CliTable *table, const Hactl__View *view, const Hactl__ViewP
     Space space = space_of(view, pool);
     cli_table_row(table);
     cli_table_cell(table, CLI_PLAIN, pool->spec->name);
-    cli_table_cell(table, CLI_PLAIN, ha_pool_kind_word(pool->spec->kind));
+    cli_table_cell(table, CLI_PLAIN, ha_pool_kind_word(wire_pool_kind(pool->spec)));
     cli_table_cell(table, CLI_PLAIN, pool->spec->source);
     cli_table_cell(table, CLI_PLAIN, pool->spec->path);
     cli_table_take(table, CLI_PLAIN, space.size_bytes ? cli_format_mib(space.size_bytes >> 20) : NULL);
@@ -101,7 +101,7 @@ void cli_pool_named_json(JsonBuilder *json, const Hactl__View *view, const Hactl
     Space space = space_of(view, pool);
     json_builder_begin_object(json);
     cli_json_text(json, "name", pool->spec->name);
-    cli_json_text(json, "kind", ha_pool_kind_word(pool->spec->kind));
+    cli_json_text(json, "kind", ha_pool_kind_word(wire_pool_kind(pool->spec)));
     cli_json_text(json, "source", pool->spec->source);
     cli_json_text(json, "path", pool->spec->path);
     cli_json_text(json, "options", pool->spec->options);

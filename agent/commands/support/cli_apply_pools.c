@@ -24,7 +24,8 @@ static gboolean change(const CliRun *run, const char *name, const HaPoolSpec *wa
     g_autoptr(WireResult) result = cli_client_view(title, error);
     if (!result)
         return FALSE;
-    CliPoolStep step = {.title = title, .view = result->view, .quiet = run->options.json};
+    g_auto(CliPoolCeph) ceph = {0};
+    CliPoolStep step = {.title = title, .view = result->view, .quiet = run->options.json, .ceph = &ceph};
     gboolean existed = FALSE;
     g_autoptr(HaPoolSpec) pool =
         wanted ? ha_pool_spec_copy(wanted) : cli_pool_find_in(result->view, name, title, error);

@@ -25,6 +25,12 @@ static void judge_unfinished(const HaGround *self, const HaView *view, GPtrArray
         const char *name = unfinished_of(view, vm);
         if (name == NULL || is_held(view, vm->name))
             continue;
+        if (ha_view_needs(view, vm->definition)->snapshot_reverting) {
+            ha_finding_add(concerns, self->id, HA_FINDING_ERROR, vm->name,
+                ha_remedy("run `hactl snapshot revert {} %s --force`", name),
+                "the revert to its snapshot %s was interrupted, so it cannot start", name);
+            continue;
+        }
         ha_finding_add(concerns, self->id, HA_FINDING_WARNING, vm->name,
             ha_remedy("run `hactl snapshot delete {} %s`", name),
             "the creation or deletion of its snapshot %s was interrupted, which blocks other snapshot commands", name);

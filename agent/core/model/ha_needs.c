@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_needs.h"
 
+#include "agent/core/util/ha_vm_name.h"
+
 gboolean ha_needs_is_hosts(const char *key)
 {
     static const char *const prefixes[] = {HA_NEEDS_FILE, HA_NEEDS_LINK, HA_NEEDS_NETWORK, HA_NEEDS_ADDRESS,
@@ -76,4 +78,13 @@ char *ha_needs_template(const HaNeeds *needs)
         for (guint k = 0; !found && lists[i] && k < lists[i]->len; k++)
             found = placeholder(lists[i]->pdata[k]);
     return found;
+}
+
+char *ha_needs_start_refusal(const HaNeeds *needs)
+{
+    if (!needs || !needs->snapshot_reverting)
+        return NULL;
+    g_autofree char *typed = ha_vm_name_typed(needs->name);
+    return g_strdup_printf("a revert of its disks is unfinished; run 'hactl snapshot revert %s %s --force'", typed,
+        needs->snapshot_unfinished);
 }

@@ -33,7 +33,8 @@ typedef struct {
     char *tpm;           /* nullable: the directory of its TPM's content, likewise */
     char *snapshots;     /* nullable: a checksum of its record of snapshots; NULL: it has none */
     char *snapshot_tops; /* nullable: the images that it writes to on top of them, a line for each disk */
-    char *snapshot_unfinished; /* nullable: the name of a snapshot that is being created or deleted */
+    char *snapshot_unfinished;   /* nullable: the name of a snapshot that is being created, deleted or reverted to */
+    gboolean snapshot_reverting; /* it is the last of these, so the VM must not start */
 } HaNeeds;
 
 /* Keys of storage that ask for something which each host has of its own, rather than for a way to a storage. */
@@ -64,6 +65,9 @@ gboolean ha_needs_is_hosts(const char *key);
 HaNeeds *ha_needs_new(void);
 void ha_needs_free(HaNeeds *needs);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaNeeds, ha_needs_free)
+
+/** ha_needs_start_refusal - @needs: nullable. Returns: (transfer full) why the VM must not start on any host; NULL. */
+char *ha_needs_start_refusal(const HaNeeds *needs);
 
 /** ha_needs_template - a placeholder that a template has left in the name, a disk, a bridge: "{{ vm }}", "${disk}".
  * Returns: (transfer full); NULL: none. */

@@ -118,12 +118,12 @@ GPtrArray *ha_view_storage(const HaView *view, const char *key)
     return said;
 }
 
-/* Only a directory or a device can be another one than elsewhere. */
+/* Only a directory or a device can be another one than elsewhere. A Ceph pool's size changes between two probes. */
 static void judge_storage(const HaView *view, const HaReport *report)
 {
     for (guint i = 0; i < report->storage->len; i++) {
         const HaReportStorage *storage = report->storage->pdata[i];
-        if (!storage->total_bytes && !storage->device)
+        if ((!storage->total_bytes && !storage->device) || g_str_has_prefix(storage->key, "rbd://"))
             continue;
         g_autoptr(GPtrArray) said = ha_view_storage(view, storage->key);
         if (storage->device)

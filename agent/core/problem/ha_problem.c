@@ -176,7 +176,8 @@ static const HaProblem vms[] = {
         "it."},
     {"snapshot-unfinished", STATUS | CHECK, 2, "a snapshot command was interrupted",
         "The VM has all its data and can fail over, but you cannot revert to this snapshot or take another one. Run "
-        "'hactl snapshot delete VM NAME'."},
+        "'hactl snapshot delete VM NAME'. After an interrupted revert in an RBD pool, the VM cannot start until you "
+        "repeat the revert."},
     {"guest-ill", STATUS, 0, "a guest has stopped responding",
         "The guest has panicked, or no longer passes its group's health probe. Check its console. To restart it, run "
         "'hactl vm restart VM --force'."},
@@ -317,6 +318,10 @@ static const HaProblem storage[] = {
         "A soft mount can corrupt images, and NFSv3 locks keep a failed host's VMs down until that host has booted "
         "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and whether recovery has to "
         "wait for the server's lease."},
+    {"rbd-login", CHECK, 0, "a host cannot use its Ceph client",
+        "Ceph rejects the client's key, the host cannot use the type of the key, the client lacks a capability for the "
+        "pool, or the monitors or OSDs do not respond. VMs with RBD disks cannot start on that host or migrate to it. "
+        "To give all hosts a new key, repeat 'hactl pool add' with --keyring."},
     {"rbd-blocklist", CHECK, 0, "a Ceph client cannot take over a failed host's RBD images",
         "After a failover, QEMU has to blocklist the failed host in order to break its lock on the image. If the Ceph "
         "client may not do that, the VM gets I/O errors. Give the client the monitor capability \"profile rbd\"."},

@@ -76,7 +76,7 @@ void ha_apply_export_pools(const HaConfig *config, HaManifest *manifest)
     for (guint i = 0; i < manifest->pools->len; i++) {
         HaPoolSpec *pool = manifest->pools->pdata[i];
         g_clear_pointer(&pool->id, g_free);
-        if (pool->kind == HA_POOL_KIND_LVM)
+        if (ha_pool_spec_has_own_path(pool->kind))
             g_clear_pointer(&pool->path, g_free);
     }
 }

@@ -92,6 +92,12 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
         refuse_stale(core, request, vm, effects);
         return;
     }
+    g_autofree char *unfit =
+        running && vm->definition ? ha_needs_start_refusal(ha_view_needs(core->view, vm->definition)) : NULL;
+    if (unfit) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s cannot start: %s", vm->name, unfit);
+        return;
+    }
     g_autofree char *risky = force ? ha_guest_off_force_refusal(core->view, vm, "stop") : NULL;
     if (risky) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", risky);

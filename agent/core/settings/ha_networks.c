@@ -193,6 +193,7 @@ HaNeeds *ha_networks_needs(const HaNetworks *networks, const HaNeeds *needs)
     there->snapshots = g_strdup(needs->snapshots);
     there->snapshot_tops = g_strdup(needs->snapshot_tops);
     there->snapshot_unfinished = g_strdup(needs->snapshot_unfinished);
+    there->snapshot_reverting = needs->snapshot_reverting;
     add_all(there->disks, needs->disks);
     add_all(there->growing, needs->growing);
     add_all(there->macs, needs->macs);

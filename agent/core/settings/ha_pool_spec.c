@@ -2,6 +2,7 @@
 #include "agent/core/settings/ha_pool_spec.h"
 
 #include "agent/core/settings/ha_lvm.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/util/ha_typed.h"
 
@@ -10,6 +11,7 @@
 #define TEXT_MAX 512U
 #define MOUNT_POINT_MAX 60U /* escaped, it must fit into the 255 bytes of a unit's name */
 #define ID_MAX 64U
+#define CEPH_POOL_MAX 100U
 #define ALNUM G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS
 
 static const HaField fields[] = {
@@ -43,7 +45,7 @@ void ha_pool_spec_free(HaPoolSpec *pool)
 
 const char *ha_pool_kind_word(guint kind)
 {
-    static const char *const words[HA_POOL_KINDS] = {"dir", "nfs", "lvm", "clone"};
+    static const char *const words[HA_POOL_KINDS] = {"dir", "nfs", "lvm", "clone", "rbd"};
     g_assert(kind < HA_POOL_KINDS);
     return words[kind];
 }
@@ -169,14 +171,29 @@ static char *source_fault(const HaPoolSpec *pool)
                    : invalid("device", pool->source, "use a name from /dev/disk/by-id");
     case HA_POOL_KIND_CLONE:
         return ha_name_check(pool->source) ? NULL : invalid("resource ID", pool->source, "use the ID of the clone");
+    case HA_POOL_KIND_RBD:
+        return consists_of(pool->source, ALNUM "._-", CEPH_POOL_MAX) && g_ascii_isalnum(*pool->source)
+                   ? NULL
+                   : invalid(
+                         "Ceph pool", pool->source, "give a name that 'ceph osd pool ls' shows, without a namespace");
     case HA_POOL_KINDS:
         break;
     }
     g_assert_not_reached();
 }
 
+static char *rbd_path_fault(const HaPoolSpec *pool, gboolean added)
+{
+    g_autofree char *right = ha_rbd_path(pool->name, pool->source);
+    return (!pool->path && !added) || g_strcmp0(pool->path, right) == 0
+               ? NULL
+               : invalid("path of this RBD pool", pool->path, "add the pool with 'hactl pool add'");
+}
+
 static char *path_fault(const HaPoolSpec *pool, gboolean added)
 {
+    if (pool->kind == HA_POOL_KIND_RBD)
+        return rbd_path_fault(pool, added);
     if (pool->kind == HA_POOL_KIND_NFS)
         return mount_point_fault(pool->path);
     if (is_plain_path(pool->path) || (!pool->path && !added && pool->kind != HA_POOL_KIND_DIR))
@@ -227,7 +244,7 @@ static HaPoolSpec *checked(HaPoolSpec *pool, gboolean added, char **ret_fault)
 HaPoolSpec *ha_pool_spec_typed(
     const char *name, HaPoolKind kind, const char *where, const char *path, const char *options, char **ret_fault)
 {
-    if (path && (kind == HA_POOL_KIND_DIR || kind == HA_POOL_KIND_LVM)) {
+    if (path && (kind == HA_POOL_KIND_DIR || ha_pool_spec_has_own_path(kind))) {
         *ret_fault =
             g_strdup_printf("a pool of the kind %s takes no mount point; omit the path", ha_pool_kind_word(kind));
         return NULL;
@@ -238,6 +255,8 @@ HaPoolSpec *ha_pool_spec_typed(
     pool->path = without_extra_slashes(kind == HA_POOL_KIND_DIR ? where : path);
     if (!pool->path && kind == HA_POOL_KIND_NFS)
         pool->path = g_strconcat(HA_POOL_MOUNTS "/", name, NULL);
+    if (kind == HA_POOL_KIND_RBD)
+        pool->path = ha_rbd_path(name, pool->source);
     pool->options = options && *options ? g_strdup(options) : NULL;
     return checked(pool, FALSE, ret_fault);
 }
@@ -248,8 +267,11 @@ gboolean ha_pool_spec_matches(const HaPoolSpec *pool, const HaPoolSpec *typed)
            g_strcmp0(pool->options, typed->options) == 0 && (!typed->path || g_strcmp0(pool->path, typed->path) == 0);
 }
 
+/* Two Ceph clusters may have pools of one name. Only a login tells them apart. */
 static gboolean overlap(const HaPoolSpec *a, const HaPoolSpec *b)
 {
+    if (a->kind == HA_POOL_KIND_RBD || b->kind == HA_POOL_KIND_RBD)
+        return FALSE;
     return (a->source && g_strcmp0(a->source, b->source) == 0) ||
            (a->path && b->path && (is_below(a->path, b->path) || is_below(b->path, a->path)));
 }
@@ -368,7 +390,14 @@ char *ha_pool_spec_describe(const HaPoolSpec *pool)
 
 char *ha_pool_spec_key(const HaPoolSpec *pool)
 {
+    if (pool->kind == HA_POOL_KIND_RBD)
+        return ha_rbd_path(pool->name, pool->source);
     return pool->kind == HA_POOL_KIND_LVM ? ha_lvm_key(pool->name) : g_strconcat("file:", pool->path, NULL);
+}
+
+gboolean ha_pool_spec_has_own_path(HaPoolKind kind)
+{
+    return kind == HA_POOL_KIND_LVM || kind == HA_POOL_KIND_RBD;
 }
 
 gboolean ha_pool_spec_holds(const HaPoolSpec *pool, const char *path)

@@ -28,6 +28,7 @@ typedef enum {
     HA_POOL_KIND_NFS,   /* source: SERVER:/PATH; path: the mount point */
     HA_POOL_KIND_LVM,   /* source: the physical volume; path: /dev/VG */
     HA_POOL_KIND_CLONE, /* source: the ID of a Pacemaker clone; path: the directory that it mounts */
+    HA_POOL_KIND_RBD,   /* source: the pool in Ceph; path: a URL (ha_rbd.h) */
     HA_POOL_KINDS
 } HaPoolKind;
 
@@ -35,7 +36,7 @@ typedef struct {
     char *name; /* first: sorted by it */
     HaPoolKind kind;
     char *source;  /* nullable: see HaPoolKind */
-    char *path;    /* the directory that holds the pool's volumes; NULL only until the pool has been added */
+    char *path;    /* the directory or URL below which its volumes are; NULL only until the pool has been added */
     char *options; /* nullable: the admin's mount options, of NFS only */
     char *id; /* by which a host recognizes the storage: letters, digits and "-"; NULL until the pool has been added */
 } HaPoolSpec;
@@ -96,6 +97,8 @@ GPtrArray *ha_pool_specs_read(const HaConfig *config);
 char *ha_pool_spec_describe(const HaPoolSpec *pool);
 /** ha_pool_spec_key - the key under which hosts probe it (HaReportStorage). Returns: (transfer full). */
 char *ha_pool_spec_key(const HaPoolSpec *pool);
+/** ha_pool_spec_has_own_path - does hactl choose the path of this kind of pool, so that an admin gives none? */
+gboolean ha_pool_spec_has_own_path(HaPoolKind kind);
 /** ha_pool_spec_holds - is @path the pool's directory, or below it? */
 gboolean ha_pool_spec_holds(const HaPoolSpec *pool, const char *path);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/storage/ha_disk.h"
 
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/util/ha_sorted.h"
 
 #include <string.h>
@@ -48,8 +49,11 @@ gboolean ha_disk_same(const char *a, const char *b)
     const char *a_hosts = NULL, *b_hosts = NULL, *a_name = NULL, *b_name = NULL;
     if (!split(a, &a_protocol, &a_hosts, &a_name) || !split(b, &b_protocol, &b_hosts, &b_name))
         return strcmp(a, b) == 0;
-    return a_protocol == b_protocol && memcmp(a, b, a_protocol) == 0 && strcmp(a_name, b_name) == 0 &&
-           meet(a_hosts, (gsize)(a_name - a_hosts), b_hosts, (gsize)(b_name - b_hosts));
+    if (a_protocol != b_protocol || memcmp(a, b, a_protocol) != 0 || strcmp(a_name, b_name) != 0)
+        return FALSE;
+    /* The monitors that a definition names may be those of an RBD pool. */
+    return meet(a_hosts, (gsize)(a_name - a_hosts), b_hosts, (gsize)(b_name - b_hosts)) ||
+           ha_rbd_is_pooled(a) != ha_rbd_is_pooled(b);
 }
 
 /* ---- who reads ---- */

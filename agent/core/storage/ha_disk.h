@@ -17,7 +17,8 @@
 const char *ha_disk_name(const char *disk);
 gboolean ha_disk_is_read(const char *disk);
 
-/** ha_disk_same - the same path; or the same protocol and name, with a host in common, or none named by one of them. */
+/** ha_disk_same - the same path; or the same protocol and name, with a host in common, or none named by one of them.
+ * A volume of an RBD pool counts as the same as an image of its name on any monitors. */
 gboolean ha_disk_same(const char *a, const char *b);
 
 /** ha_disk_clash - is it the same disk, and does one of them at least write to it? */

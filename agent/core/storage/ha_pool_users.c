@@ -19,8 +19,8 @@ static gboolean has_disk(const HaPoolSpec *pool, const HaNeeds *needs)
 gboolean ha_pool_users_has(const HaPoolSpec *pool, const HaNeeds *needs)
 {
     for (guint i = 0; needs && i < needs->storage->len; i++) {
-        const char *colon = strchr(needs->storage->pdata[i], ':'); /* "file:", "block:" or "local:" */
-        if (colon && ha_pool_spec_holds(pool, colon + 1))
+        const char *key = needs->storage->pdata[i], *colon = strchr(key, ':'); /* "file:", "block:" or "local:" */
+        if (ha_pool_spec_holds(pool, key) || (colon && ha_pool_spec_holds(pool, colon + 1)))
             return TRUE;
     }
     return has_disk(pool, needs);

@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_pool_device.h"
 #include "agent/core/model/ha_pool_fault.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/core/storage/ha_pool_known.h"
 #include "agent/core/util/ha_sorted.h"
 
@@ -84,7 +85,7 @@ char *ha_pools_text(const HaView *view, const GPtrArray *keys, const char *befor
         memory.before = ha_pool_known_lines(index, key);
         if (storage && g_str_has_prefix(key, "block:"))
             add_device(&memory, storage, own(key, data), said);
-        else if (storage && storage->total_bytes)
+        else if (storage && storage->total_bytes && !ha_rbd_is_url(key))
             add_directory(&memory, key, said);
         else /* what this host can't look at now is known all the same */
             ha_pool_known_keep(memory.text, memory.before, key);

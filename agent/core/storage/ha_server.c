@@ -6,6 +6,19 @@
 #define CEPH_PORT ":3300"
 #define CEPH_PORT_OLD ":6789"
 
+gboolean ha_server_is_ceph_monitor(const char *address)
+{
+    return g_str_has_suffix(address, CEPH_PORT) || g_str_has_suffix(address, CEPH_PORT_OLD);
+}
+
+gboolean ha_server_is_ceph_osd(const char *address)
+{
+    const char *colon = strrchr(address, ':');
+
+    return colon &&
+           g_ascii_string_to_unsigned(colon + 1, 10, HA_SERVER_OSD_FIRST_PORT, HA_SERVER_OSD_LAST_PORT, NULL, NULL);
+}
+
 char **ha_server_addresses(const char *key)
 {
     const char *list = strstr(key, "://");

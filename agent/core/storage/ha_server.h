@@ -5,6 +5,15 @@
 
 #include <glib.h>
 
+/* ms_bind_port_min and _max: where Ceph's OSDs and metadata servers listen by default. */
+#define HA_SERVER_OSD_FIRST_PORT 6800
+#define HA_SERVER_OSD_LAST_PORT 7568
+
+/** ha_server_is_ceph_monitor - does @address, "HOST:PORT", have a default port of Ceph's monitors? */
+gboolean ha_server_is_ceph_monitor(const char *address);
+/** ha_server_is_ceph_osd - the same for an OSD. */
+gboolean ha_server_is_ceph_osd(const char *address);
+
 /**
  * ha_server_addresses - what to connect to; one that answers is enough.
  * @key: as in HaReportStorage, "PROTOCOL://HOST:PORT[,HOST:PORT...]".

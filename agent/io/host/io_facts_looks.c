@@ -22,6 +22,7 @@
 #include "agent/io/host/io_overlays.h"
 #include "agent/io/host/io_ports.h"
 #include "agent/io/host/io_postcopy.h"
+#include "agent/io/host/io_rbd_addresses.h"
 #include "agent/io/host/io_rdma.h"
 #include "agent/io/host/io_route.h"
 #include "agent/io/host/io_sbd.h"
@@ -50,6 +51,7 @@ static const IoFactsLook looks[] = {
     {"disk-gone", 30, io_disk_gone_look},
     {"overlays", 30, io_overlays_look},
     {"nfs-mount", 30, io_nfs_look},
+    {"rbd-addresses", 30, io_rbd_addresses_look},
     {"gluster-cache", 10, io_gluster_look},
     {"drbd-split", 30, io_drbd_split_look},
     {"dlm", 10, io_dlm_look},

@@ -4,6 +4,7 @@
 #include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
 
+#include <libvirt/virterror.h>
 #include <string.h>
 
 #define VALUES "/etc/libvirt/secrets"
@@ -59,6 +60,52 @@ char *io_secret_file(const char *name, GError **error)
         "secret-set-value'",
         name);
     return NULL;
+}
+
+/* @unless: nullable: a secret with this UUID stays. */
+static gboolean undefine_ceph(virConnectPtr conn, const char *usage, const char *unless, char **ret_reason)
+{
+    char uuid[VIR_UUID_STRING_BUFLEN] = "";
+    virSecretPtr secret = virSecretLookupByUsage(conn, VIR_SECRET_USAGE_TYPE_CEPH, usage);
+    gboolean ok = secret ? virSecretGetUUIDString(secret, uuid) == 0 &&
+                               (g_strcmp0(uuid, unless) == 0 || virSecretUndefine(secret) == 0)
+                         : virGetLastErrorCode() == VIR_ERR_NO_SECRET;
+
+    if (!ok)
+        *ret_reason = g_strdup(virGetLastErrorMessage());
+    if (secret)
+        virSecretFree(secret);
+    return ok;
+}
+
+static void define_ceph(virConnectPtr conn, const char *usage, const char *uuid, const char *key, char **ret_reason)
+{
+    g_autofree char *xml = g_markup_printf_escaped("<secret ephemeral='no' private='yes'><uuid>%s</uuid>"
+                                                   "<usage type='ceph'><name>%s</name></usage></secret>",
+        uuid, usage);
+    gsize len = 0;
+    g_autofree guchar *value = g_base64_decode(key, &len);
+    virSecretPtr secret = virSecretDefineXML(conn, xml, 0);
+
+    if (secret == NULL || virSecretSetValue(secret, value, len, 0) != 0)
+        *ret_reason = g_strdup(virGetLastErrorMessage());
+    if (secret)
+        virSecretFree(secret);
+}
+
+gboolean io_secret_store_ceph(const char *usage, const char *uuid, const char *key, GError **error)
+{
+    g_autofree char *reason = NULL;
+    virConnectPtr conn = io_libvirt_open(IO_LIBVIRT_URI, &reason);
+
+    if (conn && undefine_ceph(conn, usage, uuid, &reason) && uuid)
+        define_ceph(conn, usage, uuid, key, &reason);
+    if (conn)
+        virConnectClose(conn);
+    if (reason)
+        g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "cannot %s libvirt's secret %s: %s",
+            uuid ? "store" : "delete", usage, reason);
+    return reason == NULL;
 }
 
 gboolean io_secret_is_stored(virSecretPtr secret)

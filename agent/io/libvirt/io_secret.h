@@ -17,6 +17,10 @@ virSecretPtr io_secret_find(virConnectPtr conn, const char *name);
  */
 char *io_secret_file(const char *name, GError **error);
 
+/** io_secret_store_ceph - make the private Ceph secret @usage have this @uuid and @key (base64), in place of any other.
+ * With NULL for both, it is deleted. */
+gboolean io_secret_store_ceph(const char *usage, const char *uuid, const char *key, GError **error);
+
 /** io_secret_is_stored - is there such a file for @secret? An ephemeral secret has none. */
 gboolean io_secret_is_stored(virSecretPtr secret);
 

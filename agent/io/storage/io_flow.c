@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_flow.h"
 
+#include "agent/core/storage/ha_server.h"
 #include "agent/io/storage/io_tcp.h"
 #include "agent/local/io_storage_way.h"
 #include "agent/mount/io_mount.h"
@@ -15,8 +16,6 @@
 #define DEVICES "/sys/dev/block/"
 #define NFS_PORT "2049"
 #define SMB_PORT "445"
-#define CEPH_FIRST_PORT 6800 /* ms_bind_port_min and _max: where OSDs and metadata servers listen by default */
-#define CEPH_LAST_PORT 7568
 #define SECTOR_BYTES 512
 #define STACK_MAX 16 /* devices on top of each other */
 
@@ -259,7 +258,8 @@ GArray *io_flow_read(const IoFlow *flow, GError **error)
     if (flow->lun)
         add_lun(counters, flow->lun);
     if ((flow->server && !add_connections(counters, io_tcp_to(flow->server, error))) ||
-        (flow->ceph && !add_connections(counters, io_tcp_to_ports(CEPH_FIRST_PORT, CEPH_LAST_PORT, error))) ||
+        (flow->ceph &&
+            !add_connections(counters, io_tcp_to_ports(HA_SERVER_OSD_FIRST_PORT, HA_SERVER_OSD_LAST_PORT, error))) ||
         (flow->client && !add_connections(counters, io_tcp_outgoing(flow->client, error))))
         return NULL;
     return g_steal_pointer(&counters);
@@ -309,7 +309,7 @@ GStrv io_flow_peers(const IoFlow *flow)
     if (flow->server)
         add_server(servers, flow->server);
     if (flow->ceph)
-        add_peers(servers, io_tcp_to_ports(CEPH_FIRST_PORT, CEPH_LAST_PORT, NULL));
+        add_peers(servers, io_tcp_to_ports(HA_SERVER_OSD_FIRST_PORT, HA_SERVER_OSD_LAST_PORT, NULL));
     if (flow->client)
         add_peers(servers, io_tcp_outgoing(flow->client, NULL));
     return g_strv_builder_end(servers);
@@ -321,7 +321,7 @@ GStrv io_flow_servers(const char *key)
     g_auto(IoStorageWay) way = {0};
 
     io_storage_way(key, &way);
-    if (way.kind == IO_STORAGE_BY_PATH) {
+    if (way.kind == IO_STORAGE_BY_PATH || way.kind == IO_STORAGE_BY_CEPH) {
         g_autoptr(IoFlow) flow = io_flow_new(key);
         flow->ceph |= g_str_has_prefix(key, "rbd:");
         return io_flow_peers(flow);

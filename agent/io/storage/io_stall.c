@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_stall.h"
 
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/local/io_storage_way.h"
 #include "agent/core/model/ha_flow.h"
 #include "agent/core/storage/ha_hang.h"
@@ -281,23 +282,26 @@ static gboolean server_takes_data(IoStall *stall, const GArray *connections, gin
     for (guint i = 0; i < connections->len; i++) {
         const IoTcp *one = &g_array_index(connections, IoTcp, i);
         HaFlowCounter counter = {one->inode, one->acked_bytes, one->unacked_ms};
+        gboolean osd = ha_rbd_is_url(stall->key) && ha_server_is_ceph_osd(one->peer);
 
-        if (has_port_of(addresses, one) && !is_for_other_pool(stall, one))
+        if ((osd || has_port_of(addresses, one)) && !is_for_other_pool(stall, one))
             g_array_append_val(counters, counter);
     }
     return ha_flow_sample(&stall->sent, counters, now_ms);
 }
 
 /* Any outgoing connection may be the pool's: iSCSI portals redirect, and RBD's data comes from servers that no
- * definition names. These clients reconnect for ever, so having no connection is a stall too. */
+ * definition names. These clients reconnect for ever, so having no connection is a stall too. Ceph's monitors go on
+ * answering while its OSDs are out of reach. */
 static gboolean pings_are_stalled(IoStall *stall, const GArray *connections, gint64 now_ms)
 {
     gint64 heard_ms = server_takes_data(stall, connections, now_ms) ? now_ms : stall->quiet_ms;
 
     for (guint i = 0; i < connections->len; i++) {
         const IoTcp *one = &g_array_index(connections, IoTcp, i);
+        gboolean monitor = ha_rbd_is_url(stall->key) && ha_server_is_ceph_monitor(one->peer);
 
-        if (one->received_bytes > 0 && !is_for_other_pool(stall, one))
+        if (one->received_bytes > 0 && !monitor && !is_for_other_pool(stall, one))
             heard_ms = MAX(heard_ms, MAX(now_ms - one->silent_ms, 1));
     }
     stall->quiet_ms = heard_ms ? heard_ms : now_ms;

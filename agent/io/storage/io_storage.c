@@ -43,7 +43,7 @@ typedef struct {
     char *key; /* first: sorted by it */
     IoStorage *storage;
     IoStorageWay way;
-    Backend *backend; /* NULL unless it is probed by its path */
+    Backend *backend; /* NULL unless it is probed by its path, or is an RBD pool */
     IoProbe *probe;   /* under way; also one that hangs and was left behind */
     gboolean hangs;   /* that probe was left behind */
     gboolean hung;    /* the verdict is a hang, its own or its backend's */
@@ -102,9 +102,12 @@ static void leave_backend(Target *target)
 /* @target: has no probe. */
 static void find_backend(Target *target, gboolean answered)
 {
-    if (target->way.kind != IO_STORAGE_BY_PATH)
+    gboolean ceph = target->way.kind == IO_STORAGE_BY_CEPH;
+
+    if (!ceph && target->way.kind != IO_STORAGE_BY_PATH)
         return;
-    g_autofree char *name = io_backend_of(target->way.path, target->way.type == S_IFBLK, answered);
+    g_autofree char *name =
+        ceph ? g_strdup(target->key) : io_backend_of(target->way.path, target->way.type == S_IFBLK, answered);
     if (target->backend && strcmp(target->backend->name, name) == 0)
         return;
     leave_backend(target);

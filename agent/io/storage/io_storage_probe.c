@@ -7,6 +7,7 @@
 #include "agent/probe/io_look.h"
 #include "agent/local/io_storage_way.h"
 #include "agent/base/io_task.h"
+#include "agent/probe/io_rados.h"
 
 #include <errno.h>
 #include <gio/gio.h>
@@ -24,6 +25,8 @@ struct IoProbe {
     IoStorageWay way;
     /* a path */
     IoLook *look;
+    /* an RBD pool */
+    IoRadosProbe *rados;
     /* what the host has of its own */
     IoTask *task;
     /* network */
@@ -161,6 +164,22 @@ static void begin_look(IoProbe *probe)
         refuse(probe, g_strdup(error->message));
 }
 
+static void on_ceph_found(const HaReportStorage *said, const char *reason, gpointer data)
+{
+    tell_verdict(data, *said, reason);
+    probe_free(data);
+}
+
+static void begin_ceph(IoProbe *probe)
+{
+    static const IoRadosHandler handler = {on_ceph_found, on_look_overdue, on_look_returned};
+    g_autoptr(GError) error = NULL;
+
+    probe->rados = io_rados_begin(probe->key, probe->timeout_ms, &handler, probe, &error);
+    if (probe->rados == NULL)
+        refuse(probe, g_strdup(error->message));
+}
+
 /* ---- network ---- */
 
 static void tell(IoProbe *probe, gboolean ok)
@@ -228,6 +247,9 @@ static void begin(IoProbe *probe)
     case IO_STORAGE_BY_PATH:
         begin_look(probe);
         return;
+    case IO_STORAGE_BY_CEPH:
+        begin_ceph(probe);
+        return;
     case IO_STORAGE_BY_SERVER:
         begin_connect(probe);
         return;
@@ -255,6 +277,8 @@ void io_probe_allow_late(IoProbe *probe, guint late_ms)
 {
     if (probe->look)
         io_look_allow_late(probe->look, late_ms);
+    if (probe->rados)
+        io_rados_allow_late(probe->rados, late_ms);
 }
 
 void io_probe_drop(IoProbe *probe)
@@ -269,5 +293,6 @@ void io_probe_drop(IoProbe *probe)
     }
     io_task_drop(probe->task);
     io_look_drop(probe->look);
+    io_rados_drop(probe->rados);
     probe_free(probe);
 }

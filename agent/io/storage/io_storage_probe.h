@@ -21,8 +21,8 @@ typedef struct {
 /**
  * io_probe_begin - look.
  * @key: "PROTOCOL://HOST:PORT[,HOST:PORT...]" (ok when one of them accepts a connection), "rbd://POOL" (ok when the
- * host has Ceph's configuration), "file:DIRECTORY", "block:PATH", "unix:PATH". Any other key's verdict is "not
- * understood".
+ * host has Ceph's configuration), an RBD pool's key (ha_rbd.h), "file:DIRECTORY", "block:PATH", "unix:PATH". Any other
+ * key's verdict is "not understood".
  * @handler: borrowed, static.
  */
 IoProbe *io_probe_begin(const char *key, guint timeout_ms, const IoProbeHandler *handler, gpointer data);

@@ -40,7 +40,7 @@ static const char *obstacle(const DkDisk *disk, gboolean in_pool, gboolean runni
                        : "is a block device outside hactl's pools; enlarge it with your storage's tools, rescan it on "
                          "every host, then tell the guest with virsh blockresize";
     }
-    if (!running && (!disk->path || disk->encrypted))
+    if (!running && (disk->encrypted || (!disk->path && !(in_pool && g_str_equal(disk->format, "raw")))))
         return "is encrypted or on a storage server, so only QEMU can grow it; start the VM, then try again";
     return NULL;
 }

@@ -7,7 +7,7 @@
 #include "agent/cli/cli_remote.h"
 #include "agent/job/job.h"
 #include "agent/ops/pool/cli_pool_find.h"
-#include "agent/ops/pool/cli_pool_kind.h"
+#include "agent/ops/pool/cli_pool_host.h"
 #include "agent/core/storage/ha_disk.h"
 #include "agent/core/storage/ha_pool_users.h"
 #include "agent/core/util/ha_vm_name.h"
@@ -90,11 +90,22 @@ static void roll_back(const CliPoolKind *kind, const HaPoolSpec *pool, const Cli
             warn_of(g_steal_pointer(&error));
 }
 
+/* With the record of a trial, hactld deletes them if this command is killed. */
+static gboolean take_credentials(
+    const CliPoolKind *kind, const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
+{
+    if (cli_pool_host_record_trial(&cli_pool_this_host, pool, error))
+        return kind->take_credentials(pool, step, error);
+    g_prefix_error(error, "%s: ", step->title);
+    return FALSE;
+}
+
 static gboolean set_up_and_prove(
     const CliPoolKind *kind, const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
     job_step("setting up and testing the pool on all hosts");
-    if (!cli_pool_step_run_all(step, "pool-try", pool, error) || (kind->prove && !kind->prove(pool, step, error)))
+    if ((kind->take_credentials && !take_credentials(kind, pool, step, error)) ||
+        !cli_pool_step_run_all(step, "pool-try", pool, error) || (kind->prove && !kind->prove(pool, step, error)))
         return FALSE;
     gsize n = step->view->n_nodes;
     if (n > 1)
@@ -115,7 +126,7 @@ static gboolean add_new(const CliPoolKind *kind, HaPoolSpec *pool, const CliPool
     if (!begin(pool, error) || (kind->create && !kind->create(pool, step, error)))
         return FALSE;
     if (!set_up_and_prove(kind, pool, step, error)) {
-        roll_back(kind, pool, step, kind->create != NULL);
+        roll_back(kind, pool, step, kind->create || kind->take_credentials);
         return FALSE;
     }
     job_step("adding the pool to the cluster");
@@ -126,6 +137,13 @@ static gboolean add_new(const CliPoolKind *kind, HaPoolSpec *pool, const CliPool
         roll_back(kind, pool, step, TRUE);
     g_propagate_error(error, g_steal_pointer(&why));
     return FALSE;
+}
+
+static gboolean add_again(const CliPoolKind *kind, const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
+{
+    if (kind->check_again && !kind->check_again(pool, step, error))
+        return FALSE;
+    return step->dry_run || (begin(pool, error) && set_up_and_prove(kind, pool, step, error));
 }
 
 gboolean cli_pool_change_add(HaPoolSpec *pool, const CliPoolStep *step, gboolean *ret_existed, GError **error)
@@ -140,7 +158,7 @@ gboolean cli_pool_change_add(HaPoolSpec *pool, const CliPoolStep *step, gboolean
         g_free(pool->path);
         pool->path = g_strdup(old->path);
         pool->id = g_strdup(old->id);
-        return step->dry_run || (begin(pool, error) && set_up_and_prove(kind, pool, step, error));
+        return add_again(kind, pool, step, error);
     }
     if (!check_conflicts(pool, pools, step, error) ||
         (kind->prepare && (!kind->prepare(pool, step, error) || !check_conflicts(pool, pools, step, error))) ||

@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/wire/wire_manifest.h"
 
 static char *names_of(const Hactl__View *view)
@@ -49,10 +50,15 @@ HaPoolSpec *cli_pool_find(const char *name, const char *title, GError **error)
     return result ? cli_pool_find_in(result->view, name, title, error) : NULL;
 }
 
+char *cli_pool_plain_path(const char *path)
+{
+    return ha_rbd_is_url(path) ? g_strdup(path) : g_canonicalize_filename(path, "/");
+}
+
 HaPoolSpec *cli_pool_of_path_in(const Hactl__View *view, const char *path)
 {
     g_autoptr(GPtrArray) pools = cli_pool_all(view);
-    g_autofree char *plain = g_canonicalize_filename(path, "/");
+    g_autofree char *plain = cli_pool_plain_path(path);
     for (guint i = 0; i < pools->len; i++)
         if (ha_pool_spec_holds(pools->pdata[i], plain))
             return g_ptr_array_steal_index(pools, i);

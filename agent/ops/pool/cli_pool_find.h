@@ -15,6 +15,9 @@ HaPoolSpec *cli_pool_find_in(const Hactl__View *view, const char *name, const ch
 /** cli_pool_find - the same, with a view from hactld. */
 HaPoolSpec *cli_pool_find(const char *name, const char *title, GError **error);
 
+/** cli_pool_plain_path - @path without ".." and doubled slashes; a URL as it is. Pure. Returns: (transfer full). */
+char *cli_pool_plain_path(const char *path);
+
 /** cli_pool_of_path_in - the pool that holds a file or volume. Pure. Returns: (transfer full); NULL if none does. */
 HaPoolSpec *cli_pool_of_path_in(const Hactl__View *view, const char *path);
 /** cli_pool_of_path - the same, with a view from hactld. Returns: NULL with CLI_EXIT_UNKNOWN if no pool holds it. */

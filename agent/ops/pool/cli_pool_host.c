@@ -90,7 +90,7 @@ static gboolean retire(
     return unlink(path) == 0 || errno == ENOENT || fail("remove", path, error);
 }
 
-gboolean cli_pool_host_try(const CliPoolHost *host, const HaPoolSpec *pool, GError **error)
+static gboolean begin_trial(const CliPoolHost *host, const HaPoolSpec *pool, gboolean set_up, GError **error)
 {
     const CliPoolKind *kind = host->kind(pool, error);
     g_autoptr(Records) records = kind ? records_open(host, pool->name, error) : NULL;
@@ -105,7 +105,17 @@ gboolean cli_pool_host_try(const CliPoolHost *host, const HaPoolSpec *pool, GErr
     if (!same(records->kept, pool) && (!retire(records, records->trial_path, records->trial, pool, error) ||
                                           !write_record(records->trial_path, pool, error)))
         return FALSE;
-    return !kind->set_up || kind->set_up(pool, error);
+    return !set_up || !kind->set_up || kind->set_up(pool, error);
+}
+
+gboolean cli_pool_host_try(const CliPoolHost *host, const HaPoolSpec *pool, GError **error)
+{
+    return begin_trial(host, pool, TRUE, error);
+}
+
+gboolean cli_pool_host_record_trial(const CliPoolHost *host, const HaPoolSpec *pool, GError **error)
+{
+    return begin_trial(host, pool, FALSE, error);
 }
 
 gboolean cli_pool_host_undo(const CliPoolHost *host, const HaPoolSpec *pool, GError **error)
@@ -206,7 +216,7 @@ void cli_pool_host_sync(const CliPoolHost *host, const char *wanted, GString *pr
 
 /* ---- the tasks ---- */
 
-static const CliPoolHost this_host = {ST_NAMED_POOLS, cli_pool_kind};
+const CliPoolHost cli_pool_this_host = {ST_NAMED_POOLS, cli_pool_kind};
 
 gboolean cli_task_pool_inspect(const char *input, GString *output, GError **error)
 {
@@ -218,23 +228,23 @@ gboolean cli_task_pool_inspect(const char *input, GString *output, GError **erro
 gboolean cli_task_pool_try(const char *input, GString *output, GError **error)
 {
     g_autoptr(HaPoolSpec) pool = cli_pool_step_input(input, TRUE, error);
-    return pool && cli_pool_host_try(&this_host, pool, error);
+    return pool && cli_pool_host_try(&cli_pool_this_host, pool, error);
 }
 
 gboolean cli_task_pool_undo(const char *input, GString *output, GError **error)
 {
     g_autoptr(HaPoolSpec) pool = cli_pool_step_input(input, TRUE, error);
-    return pool && cli_pool_host_undo(&this_host, pool, error);
+    return pool && cli_pool_host_undo(&cli_pool_this_host, pool, error);
 }
 
 gboolean cli_task_pool_remove(const char *input, GString *output, GError **error)
 {
     g_autoptr(HaPoolSpec) pool = cli_pool_step_input(input, TRUE, error);
-    return pool && cli_pool_host_remove(&this_host, pool, error);
+    return pool && cli_pool_host_remove(&cli_pool_this_host, pool, error);
 }
 
 gboolean cli_task_pool_sync(const char *input, GString *output, GError **error)
 {
-    cli_pool_host_sync(&this_host, input, output);
+    cli_pool_host_sync(&cli_pool_this_host, input, output);
     return TRUE;
 }

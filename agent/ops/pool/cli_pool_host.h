@@ -20,8 +20,12 @@ typedef struct {
     const CliPoolKind *(*kind)(const HaPoolSpec *pool, GError **error); /* cli_pool_kind, except in tests */
 } CliPoolHost;
 
+extern const CliPoolHost cli_pool_this_host;
+
 /** cli_pool_host_try - set @pool up on trial. */
 gboolean cli_pool_host_try(const CliPoolHost *host, const HaPoolSpec *pool, GError **error);
+/** cli_pool_host_record_trial - only the record of that, for a caller that sets the pool up itself. */
+gboolean cli_pool_host_record_trial(const CliPoolHost *host, const HaPoolSpec *pool, GError **error);
 /** cli_pool_host_undo - end that trial, unless another has replaced it or the cluster has accepted the pool. */
 gboolean cli_pool_host_undo(const CliPoolHost *host, const HaPoolSpec *pool, GError **error);
 /** cli_pool_host_remove - tear down a pool that the cluster no longer has. */

@@ -8,6 +8,7 @@ static const CliPoolKind *const kinds[HA_POOL_KINDS] = {
     [HA_POOL_KIND_DIR] = &cli_pool_kind_dir,
     [HA_POOL_KIND_LVM] = &cli_pool_kind_lvm,
     [HA_POOL_KIND_NFS] = &cli_pool_kind_nfs,
+    [HA_POOL_KIND_RBD] = &cli_pool_kind_rbd,
 };
 
 const CliPoolKind *cli_pool_kind(const HaPoolSpec *pool, GError **error)

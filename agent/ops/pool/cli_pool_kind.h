@@ -2,12 +2,13 @@
 /*
  * cli_pool_kind - what differs between the kinds of named pools when they are added, set up and removed.
  *
- *   pool add:     prepare, inspect*  |  create, set_up*, prove, the property is written
+ *   pool add:     prepare, inspect*  |  create, take_credentials, set_up*, prove, the property is written
  *                 (a dry run ends at the bar; after a failure beyond it: undo, tear_down*)
+ *   again:        check_again  |  take_credentials, set_up*, prove
  *   pool remove:  the property is dropped, forget, tear_down*
  *   hactld:       set_up and verify for each property, tear_down for each pool that has lost its property
  *
- * A star means on every host. Adding a pool that exists runs only set_up* and prove. Every function is nullable.
+ * A star means on every host. "Again" is adding a pool that exists. Every function is nullable.
  */
 #ifndef CLI_POOL_KIND_H
 #define CLI_POOL_KIND_H
@@ -21,6 +22,10 @@ typedef struct {
     /** create - what is done only once. The pool has a random ID, which this may replace. Cleans up after its own
      * failure. */
     gboolean (*create)(HaPoolSpec *pool, const CliPoolStep *step, GError **error);
+    /** check_again - in place of `prepare`, for a pool that exists. */
+    gboolean (*check_again)(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
+    /** take_credentials - store the admin's on this host, from which the others get them. `tear_down` deletes them. */
+    gboolean (*take_credentials)(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** prove - show that all hosts see the same storage. Cleans up after its own failure. */
     gboolean (*prove)(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** undo - take back `create` and `prove`. The cluster has certainly not accepted the pool. */
@@ -42,6 +47,7 @@ typedef struct {
 extern const CliPoolKind cli_pool_kind_dir, cli_pool_kind_nfs;
 extern const CliPoolKind cli_pool_kind_clone;
 extern const CliPoolKind cli_pool_kind_lvm;
+extern const CliPoolKind cli_pool_kind_rbd;
 
 /** cli_pool_kind - Returns: static; NULL with CLI_EXIT_REFUSED if this hactl lacks the kind. */
 const CliPoolKind *cli_pool_kind(const HaPoolSpec *pool, GError **error);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_pool_move - which volumes `hactl storage move` has to make in a pool whose volumes are block devices. */
+/* cli_pool_move - which volumes `hactl storage move` has to make in a pool whose volumes are no files. */
 #ifndef CLI_POOL_MOVE_H
 #define CLI_POOL_MOVE_H
 

@@ -6,6 +6,11 @@
 
 #include <stdio.h>
 
+void cli_pool_ceph_clear(CliPoolCeph *ceph)
+{
+    g_clear_pointer(&ceph->access, cli_rbd_access_free);
+}
+
 void cli_pool_step_say(const CliPoolStep *step, const char *format, ...)
 {
     if (step->quiet)

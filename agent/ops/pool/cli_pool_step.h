@@ -4,16 +4,27 @@
 #ifndef CLI_POOL_STEP_H
 #define CLI_POOL_STEP_H
 
-#include "agent/core/settings/ha_pool_spec.h"
+#include "agent/ops/pool/cli_rbd_access.h"
 #include "proto/hactl.pb-c.h"
 
 #define CLI_POOL_STEP_S 180U /* for one task on one host, which may first wait for hactld's own */
+
+/* What an RBD pool needs besides its HaPoolSpec, and what must not reach the CIB. */
+typedef struct {
+    const char *conf, *keyring; /* nullable: the admin's files */
+    gboolean force;             /* accept a Ceph pool that has lost its marker */
+    CliRbdAccess *access;       /* owned: their content, once it is read */
+} CliPoolCeph;
+
+void cli_pool_ceph_clear(CliPoolCeph *ceph);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(CliPoolCeph, cli_pool_ceph_clear)
 
 typedef struct {
     const char *title;       /* the command, with which errors begin */
     const Hactl__View *view; /* from before the change */
     gboolean dry_run;
-    gboolean quiet; /* standard output is for JSON */
+    gboolean quiet;    /* standard output is for JSON */
+    CliPoolCeph *ceph; /* needed for adding an RBD pool */
 } CliPoolStep;
 
 /** cli_pool_step_say - print a line of progress, unless the step is quiet. */

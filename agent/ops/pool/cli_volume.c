@@ -4,6 +4,7 @@
 #include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
+#include "agent/disk/dk_domain.h"
 #include "agent/job/job.h"
 #include "agent/ops/pool/cli_volume_backend.h"
 #include "agent/ops/pool/cli_volume_tool.h"
@@ -17,6 +18,7 @@ static const CliVolumeBackend *const backends[HA_POOL_KINDS] = {
     [HA_POOL_KIND_NFS] = &cli_volume_dir,
     [HA_POOL_KIND_LVM] = &cli_volume_lvm,
     [HA_POOL_KIND_CLONE] = &cli_volume_dir,
+    [HA_POOL_KIND_RBD] = &cli_volume_rbd,
 };
 
 void cli_volume_free(CliVolume *volume)
@@ -24,6 +26,7 @@ void cli_volume_free(CliVolume *volume)
     if (!volume)
         return;
     g_free(volume->path);
+    g_free(volume->source_xml);
     ha_pool_spec_free(volume->pool);
     g_free(volume->identity);
     g_free(volume);
@@ -47,6 +50,16 @@ static const CliVolumeBackend *backend_of(const HaPoolSpec *pool, GError **error
 gboolean cli_volume_is_thin(const HaPoolSpec *pool)
 {
     return backends[pool->kind] && backends[pool->kind]->thin;
+}
+
+gboolean cli_volume_is_file(const HaPoolSpec *pool)
+{
+    return backends[pool->kind] == &cli_volume_dir;
+}
+
+guint64 cli_volume_unit_bytes(const HaPoolSpec *pool)
+{
+    return MAX(backends[pool->kind]->unit_bytes, SECTOR_BYTES);
 }
 
 /* @now_bytes are needed at once, and @size_bytes when the disk is full. */
@@ -103,6 +116,14 @@ void cli_volume_discard(const CliVolume *volume, const char *title)
 
 /* ---- new volumes ---- */
 
+CliVolume *cli_volume_plan(const HaPoolSpec *pool, const char *vm, const char *label, gboolean iso)
+{
+    CliVolume *volume = g_new0(CliVolume, 1);
+    volume->pool = ha_pool_spec_copy(pool);
+    backends[pool->kind]->plan(volume, vm, label, iso);
+    return volume;
+}
+
 typedef struct {
     const char *vm, *label;
     guint64 size_bytes;
@@ -127,10 +148,12 @@ static gboolean fill(const char *path, gpointer data, GError **error)
 {
     const CliVolume *volume = ((const Filling *)data)->volume;
     const Order *order = ((const Filling *)data)->order;
+    g_autofree char *xml = volume->source_xml ? cli_volume_disk_xml(volume, "vda", "virtio") : NULL;
+    g_autoptr(DkDisk) remote = xml ? dk_disk_parse(xml) : NULL;
     /* With the default cache mode, qemu-img does not wait until the data is on the storage. */
     const char *words[] = {"convert", "-n", "--target-is-zero", "-t", "writeback", "-f", order->format, "-O",
-        volume->format, order->source, path, NULL};
-    g_autofree char *out = cli_volume_tool(words, error);
+        volume->format, order->source, remote ? remote->address : path, NULL};
+    g_autofree char *out = cli_volume_tool_login(words, remote ? remote->secret : NULL, error);
     if (!out)
         g_prefix_error(error, "cannot copy %s to pool %s: ", order->source, volume->pool->name);
     return out != NULL;
@@ -263,10 +286,40 @@ gboolean cli_volume_grow(const HaPoolSpec *pool, const char *path, const char *f
         title, error);
 }
 
+gboolean cli_volume_exists(
+    const HaPoolSpec *pool, const char *path, const char *title, gboolean *ret_exists, GError **error)
+{
+    return titled(backends[pool->kind]->exists(pool, path, ret_exists, error), title, error);
+}
+
+static void entry_free(CliVolumeEntry *entry)
+{
+    g_free(entry->path);
+    g_strfreev(entry->active_on);
+    g_free(entry);
+}
+
+void cli_volume_list_clear(CliVolumeList *list)
+{
+    g_clear_pointer(&list->entries, g_ptr_array_unref);
+}
+
+gboolean cli_volume_list(const HaPoolSpec *pool, const char *title, CliVolumeList *ret_list, GError **error)
+{
+    ret_list->entries = g_ptr_array_new_with_free_func((GDestroyNotify)entry_free);
+    return backends[pool->kind]->list(pool, title, ret_list, error);
+}
+
+gboolean cli_volume_set_aside(
+    const HaPoolSpec *pool, const char *path, const char *title, char **ret_where, GError **error)
+{
+    return backends[pool->kind]->set_aside(title, pool, path, ret_where, error);
+}
+
 gboolean cli_volume_remove(
     const HaPoolSpec *pool, const char *path, const char *identity, const char *title, GError **error)
 {
-    g_autofree char *plain = g_canonicalize_filename(path, "/");
+    g_autofree char *plain = cli_pool_plain_path(path);
     if (!ha_pool_spec_holds(pool, plain)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s is not in pool %s; remove it yourself", title, path,
             pool->name);
@@ -278,11 +331,14 @@ gboolean cli_volume_remove(
 /* Without the host's page cache, a migration is safe on any shared storage. A thick volume has nothing to give back. */
 static char *xml_of(const CliVolume *volume, const char *target, const char *bus, gboolean cdrom)
 {
+    const char *type = volume->block ? "block" : "file";
     g_autofree char *head = g_markup_printf_escaped("<disk type='%s' device='%s'>\n  <driver name='qemu' type='%s'",
-        volume->block ? "block" : "file", cdrom ? "cdrom" : "disk", volume->format);
-    g_autofree char *where = g_markup_printf_escaped("  <source %s='%s'/>\n  <target dev='%s' bus='%s'/>\n",
-        volume->block ? "dev" : "file", volume->path, target, bus);
-    return g_strconcat(head, " cache='none'", cdrom || volume->block ? "" : " discard='unmap'", "/>\n", where,
+        volume->source_xml ? "network" : type, cdrom ? "cdrom" : "disk", volume->format);
+    g_autofree char *source =
+        volume->source_xml ? g_strdup(volume->source_xml)
+                           : g_markup_printf_escaped("<source %s='%s'/>", volume->block ? "dev" : "file", volume->path);
+    g_autofree char *where = g_markup_printf_escaped("\n  <target dev='%s' bus='%s'/>\n", target, bus);
+    return g_strconcat(head, " cache='none'", cdrom || volume->block ? "" : " discard='unmap'", "/>\n  ", source, where,
         cdrom ? "  <readonly/>\n" : "", "</disk>\n", NULL);
 }
 

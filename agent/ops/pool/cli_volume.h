@@ -14,7 +14,8 @@
 #include "agent/ops/pool/cli_pool_find.h"
 
 typedef struct {
-    char *path;
+    char *path;         /* or URL */
+    char *source_xml;   /* nullable: libvirt's <source>, of a network disk */
     gboolean block;     /* a block device, not a file */
     const char *format; /* static: "qcow2" or "raw" */
     HaPoolSpec *pool;
@@ -31,8 +32,16 @@ gboolean cli_volume_room(const HaPoolSpec *pool, guint64 bytes, const char *titl
 /** cli_volume_is_thin - do the pool's volumes take space only as they are written? */
 gboolean cli_volume_is_thin(const HaPoolSpec *pool);
 
+/** cli_volume_is_file - are the pool's volumes files in a directory? Otherwise each is a raw disk of a fixed size. */
+gboolean cli_volume_is_file(const HaPoolSpec *pool);
+/** cli_volume_unit_bytes - the size of each of its volumes is a multiple of this. */
+guint64 cli_volume_unit_bytes(const HaPoolSpec *pool);
+
+/** cli_volume_plan - what a new volume would look like, for a dry run. Returns: (transfer full); nothing is created. */
+CliVolume *cli_volume_plan(const HaPoolSpec *pool, const char *vm, const char *label, gboolean iso);
+
 /**
- * cli_volume_create - an empty disk of @size_bytes: qcow2 in a directory, raw on LVM.
+ * cli_volume_create - an empty disk of @size_bytes: qcow2 in a directory, raw on LVM and RBD.
  * @vm, @label ("vda"): its name is made of them, with a number if that name is taken.
  *
  * A thin disk may be larger than the free space, but not larger than the pool.
@@ -68,6 +77,34 @@ void cli_volume_discard(const CliVolume *volume, const char *title);
 
 /** cli_volume_identity - as in CliVolume. Returns: (transfer full); NULL if the volume is missing or unreadable. */
 char *cli_volume_identity(const HaPoolSpec *pool, const char *path);
+
+/** cli_volume_exists - @ret_exists: set on success. */
+gboolean cli_volume_exists(
+    const HaPoolSpec *pool, const char *path, const char *title, gboolean *ret_exists, GError **error);
+
+typedef struct {
+    char *path;
+    guint64 size_bytes;
+    GStrv active_on; /* the hosts that have it active; NULL if the kind of pool has no such state */
+} CliVolumeEntry;
+
+typedef struct {
+    GPtrArray *entries;              /* CliVolumeEntry* */
+    guint64 free_bytes, total_bytes; /* both CLI_VOLUME_UNKNOWN if the storage does not say */
+} CliVolumeList;
+
+#define CLI_VOLUME_UNKNOWN G_MAXUINT64
+
+void cli_volume_list_clear(CliVolumeList *list);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(CliVolumeList, cli_volume_list_clear)
+
+/** cli_volume_list - of a pool whose volumes are no files. @ret_list: zeroed; to be cleared also after a failure. */
+gboolean cli_volume_list(const HaPoolSpec *pool, const char *title, CliVolumeList *ret_list, GError **error);
+
+/** cli_volume_set_aside - of such a pool: rename a volume to NAME.moved-DATE, so that no older definition starts from
+ * it. @ret_where: (transfer full) its path afterwards; not set if it is gone. */
+gboolean cli_volume_set_aside(
+    const HaPoolSpec *pool, const char *path, const char *title, char **ret_where, GError **error);
 
 /** cli_volume_remove - delete the file or volume @path of @pool. The caller must have made sure that nothing uses it.
  * @identity: nullable: refuse any other volume of that name.

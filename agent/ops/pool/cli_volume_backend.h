@@ -10,7 +10,10 @@ typedef gboolean (*CliVolumeFill)(const char *path, gpointer data, GError **erro
 
 typedef struct {
     gboolean thin;
-    /** room - also checks that this host has the pool. */
+    guint64 unit_bytes; /* as cli_volume_unit_bytes; 0: a sector */
+    /** plan - set the members of @volume, which has its pool, as `make` or `build` might. */
+    void (*plan)(CliVolume *volume, const char *vm, const char *label, gboolean iso);
+    /** room - also checks that this host has the pool. Both figures may be CLI_VOLUME_UNKNOWN. */
     gboolean (*room)(const HaPoolSpec *pool, guint64 *ret_free_bytes, guint64 *ret_total_bytes, GError **error);
     /**
      * make - a new volume of at least @size_bytes that reads as zeros, and that this host can write to.
@@ -29,8 +32,20 @@ typedef struct {
     /** remove - @identity: nullable; refuse a volume that has another. A volume that is already gone is a success.
      * @fresh: this command created it. */
     gboolean (*remove)(const HaPoolSpec *pool, const char *path, const char *identity, gboolean fresh, GError **error);
+    gboolean (*exists)(const HaPoolSpec *pool, const char *path, gboolean *ret_exists, GError **error);
+    /** list, set_aside - NULL where volumes are files. Their errors begin with @title. */
+    gboolean (*list)(const HaPoolSpec *pool, const char *title, CliVolumeList *list, GError **error);
+    gboolean (*set_aside)(
+        const char *title, const HaPoolSpec *pool, const char *path, char **ret_where, GError **error);
 } CliVolumeBackend;
 
-extern const CliVolumeBackend cli_volume_dir, cli_volume_lvm;
+extern const CliVolumeBackend cli_volume_dir, cli_volume_lvm, cli_volume_rbd;
+
+/** cli_volume_list_add - for `list`. @path, @active_on: (transfer full). */
+void cli_volume_list_add(CliVolumeList *list, char *path, guint64 size_bytes, GStrv active_on);
+
+/** cli_volume_stem - "VM-LABEL" in letters, digits and ._-, beginning with a letter, digit or "_". Returns: (transfer
+ * full). */
+char *cli_volume_stem(const char *vm, const char *label);
 
 #endif

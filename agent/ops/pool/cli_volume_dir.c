@@ -16,7 +16,6 @@
 #include <unistd.h>
 
 #define NAMES_MAX 100U
-#define STEM_MAX 160
 
 static gboolean fail(const char *what, const char *path, GError **error)
 {
@@ -78,12 +77,22 @@ static gboolean remove_file(
 
 static char *path_of(const HaPoolSpec *pool, const char *vm, const char *label, guint number, gboolean iso)
 {
-    g_autofree char *stem = g_strdup_printf("%.*s-%s", STEM_MAX, vm, label);
+    g_autofree char *stem = cli_volume_stem(vm, label);
     g_autofree char *suffix = number > 1 ? g_strdup_printf("-%u", number) : g_strdup("");
-    g_strcanon(stem, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-", '_');
-    if (!g_ascii_isalnum(*stem))
-        *stem = '_';
     return g_strdup_printf("%s/%s%s.%s", pool->path, stem, suffix, iso ? "iso" : "qcow2");
+}
+
+static void plan(CliVolume *volume, const char *vm, const char *label, gboolean iso)
+{
+    volume->format = iso ? "raw" : "qcow2";
+    volume->path = path_of(volume->pool, vm, label, 1, iso);
+}
+
+static gboolean exists(const HaPoolSpec *pool, const char *path, gboolean *ret_exists, GError **error)
+{
+    struct stat file;
+    *ret_exists = io_user_stat(path, &file) == 0 || errno != ENOENT;
+    return TRUE;
 }
 
 static gboolean claim_name(CliVolume *volume, const char *vm, const char *label, gboolean iso, GError **error)
@@ -147,5 +156,11 @@ static gboolean grow(
     return out != NULL;
 }
 
-const CliVolumeBackend cli_volume_dir = {
-    .thin = TRUE, .room = room, .make = make, .grow = grow, .identify = identify, .remove = remove_file};
+const CliVolumeBackend cli_volume_dir = {.thin = TRUE,
+    .plan = plan,
+    .exists = exists,
+    .room = room,
+    .make = make,
+    .grow = grow,
+    .identify = identify,
+    .remove = remove_file};

@@ -81,5 +81,69 @@ static gboolean remove_volume(
     return cli_lvm_volume_remove(title, pool, path, identity, fresh, error);
 }
 
+static void plan(CliVolume *volume, const char *vm, const char *label, gboolean iso)
+{
+    volume->block = TRUE;
+    volume->format = "raw";
+    volume->path = g_strdup_printf("%s/%s-%s", volume->pool->path, vm, label);
+}
+
+static gboolean exists(const HaPoolSpec *pool, const char *path, gboolean *ret_exists, GError **error)
+{
+    g_autofree char *name = g_path_get_basename(path);
+    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, error);
+    if (group)
+        *ret_exists = cli_lvm_group_find(group, name) != NULL;
+    else
+        g_prefix_error(error, "pool %s: ", pool->name);
+    return group != NULL;
+}
+
+static GStrv hosts_with(const CliLvmHosts *hosts, const char *volume)
+{
+    g_autoptr(GStrvBuilder) nodes = g_strv_builder_new();
+    for (guint i = 0; i < hosts->all->len; i++)
+        if (cli_lvm_host_has(hosts->all->pdata[i], volume))
+            g_strv_builder_add(nodes, ((const CliLvmHost *)hosts->all->pdata[i])->node);
+    return g_strv_builder_end(nodes);
+}
+
+static gboolean list_volumes(const HaPoolSpec *pool, const char *title, CliVolumeList *list, GError **error)
+{
+    g_autoptr(CliLvmHosts) hosts = cli_lvm_hosts_read(title, error);
+    if (!hosts)
+        return FALSE;
+    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, error);
+    if (!group) {
+        g_prefix_error(error, "%s: pool %s: ", title, pool->name);
+        return FALSE;
+    }
+    g_autoptr(xmlDoc) later = cli_lvm_mark_query(error);
+    if (!later || !cli_lvm_hosts_survey(hosts, title, pool->name, FALSE, error))
+        return FALSE;
+    g_auto(CliLvmMark) before = cli_lvm_mark_parse(hosts->cib, pool->name),
+                       after = cli_lvm_mark_parse(later, pool->name);
+    if (before.version == after.version) /* otherwise hactl has changed it just now */
+        cli_lvm_change_warn(title, group, after.version);
+    for (guint i = 0; i < group->volumes->len; i++) {
+        const CliLvmVolume *volume = group->volumes->pdata[i];
+        cli_volume_list_add(
+            list, ha_lvm_path(pool->name, volume->name), volume->size_bytes, hosts_with(hosts, volume->name));
+    }
+    list->free_bytes = group->free_bytes;
+    list->total_bytes = group->size_bytes;
+    return TRUE;
+}
+
 const CliVolumeBackend cli_volume_lvm = {
-    .room = room, .build = build, .grow = grow, .identify = identify, .remove = remove_volume};
+    .unit_bytes = 1U << 20,
+    .plan = plan,
+    .room = room,
+    .build = build,
+    .grow = grow,
+    .identify = identify,
+    .remove = remove_volume,
+    .exists = exists,
+    .list = list_volumes,
+    .set_aside = cli_lvm_volume_set_aside,
+};

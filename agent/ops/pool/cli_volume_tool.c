@@ -49,12 +49,17 @@ static void wait_for(const char *const *argv, gboolean interruptible, Run *run)
 
 char *cli_volume_tool(const char *const *words, GError **error)
 {
+    return cli_volume_tool_login(words, NULL, error);
+}
+
+char *cli_volume_tool_login(const char *const *words, const char *secret, GError **error)
+{
     g_autofree char *program = g_find_program_in_path("qemu-img");
     if (!program) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "qemu-img is not installed; install the package qemu-utils");
         return NULL;
     }
-    g_auto(GStrv) argv = dk_image_command(words, NULL, NULL, error);
+    g_auto(GStrv) argv = dk_image_command(words, secret, NULL, error);
     Run run = {0};
     if (!argv)
         return NULL;

@@ -9,5 +9,7 @@
  * Ctrl-C ends only `convert`. @words: its command and arguments; paths are absolute. Returns: (transfer full) its
  * output; NULL with its message. */
 char *cli_volume_tool(const char *const *words, GError **error);
+/** cli_volume_tool_login - the same with libvirt's @secret (nullable), for an address of dk_address.h. */
+char *cli_volume_tool_login(const char *const *words, const char *secret, GError **error);
 
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/ops/setup/cli_leave.h"
 
+#include "agent/core/settings/ha_rbd.h"
+#include "agent/io/libvirt/io_secret.h"
 #include "agent/ops/setup/cli_server.h"
 #include "agent/ops/setup/cli_watchdog_host.h"
 #include "agent/setup/su_forget.h"
@@ -24,6 +26,19 @@ static gboolean end_services(const char *const *units, GError **error)
         su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, NULL); /* one that is not installed is not enabled */
     }
     return TRUE;
+}
+
+static gboolean delete_ceph_keys(GError **error)
+{
+    g_autoptr(GDir) directory = g_dir_open(HA_RBD_CONF_DIR, 0, NULL);
+    gboolean ok = TRUE;
+    for (const char *file = NULL; directory && (file = g_dir_read_name(directory));) {
+        g_autofree char *path = g_build_filename(HA_RBD_CONF_DIR, file, NULL), *pool = ha_rbd_name_of_conf(path);
+        g_autofree char *usage = pool ? g_strconcat(HA_RBD_STEM, pool, NULL) : NULL;
+        GError **first = ok ? error : NULL;
+        ok &= !pool || (io_secret_store_ceph(usage, NULL, NULL, first) && su_pki_file_delete("", path, first));
+    }
+    return ok;
 }
 
 static gboolean delete_secrets(GError **error)
@@ -57,7 +72,8 @@ gboolean cli_leave(GError **error)
     gboolean tls = su_service_has_systemd() && su_forget_ends_tls("");
     if (!end_services(managers, error))
         return FALSE;
-    gboolean ok = !tls || su_libvirt_disable(error);
+    gboolean ok = delete_ceph_keys(error); /* while libvirt still answers */
+    ok &= !tls || su_libvirt_disable(ok ? error : NULL);
     ok &= delete_secrets(ok ? error : NULL);
     gboolean stopped = end_services(membership, ok ? error : NULL);
     ok &= stopped;

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_remote.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/ops/setup/cli_task.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/ops/vm/cli_vm_defaults.h"
@@ -43,6 +44,8 @@ static void add_user(const Search *search, const char *path, const char *user)
 
 static gboolean is_same(const char *named, const char *path)
 {
+    if (ha_rbd_is_url(path))
+        return named && ha_disk_same(named, path);
     if (!named || !g_path_is_absolute(named))
         return FALSE;
     g_autofree char *one = io_definition_path_name(named), *other = io_definition_path_name(path);
@@ -52,8 +55,9 @@ static gboolean is_same(const char *named, const char *path)
 static gboolean is_source(const xmlNode *source, const char *path)
 {
     g_autofree char *file = g_path_get_basename(path);
-    return is_same(io_xml_attr(source, "file"), path) || is_same(io_xml_attr(source, "dev"), path) ||
-           io_xml_attr_is(source, "volume", file);
+    g_autofree char *remote = io_xml_attr(source, "protocol") ? io_definition_disk_name(source->parent) : NULL;
+    return is_same(remote, path) || is_same(io_xml_attr(source, "file"), path) ||
+           is_same(io_xml_attr(source, "dev"), path) || io_xml_attr_is(source, "volume", file);
 }
 
 gboolean cli_disk_users_names(const char *xml, const char *path)
@@ -250,8 +254,8 @@ static gboolean look_at_directories(const Search *search, GError **error)
     g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (const char *const *path = search->paths; *path; path++) {
         g_autofree char *directory = g_path_get_dirname(*path);
-        if (!g_str_has_prefix(directory, "/dev/") && g_hash_table_add(seen, g_strdup(directory)) &&
-            !look_at_directory(search, directory, error))
+        if (!ha_rbd_is_url(*path) && !g_str_has_prefix(directory, "/dev/") &&
+            g_hash_table_add(seen, g_strdup(directory)) && !look_at_directory(search, directory, error))
             return FALSE;
     }
     return TRUE;

@@ -7,6 +7,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_view.h"
+#include "agent/definition/io_definition_disk.h"
 #include "agent/job/job.h"
 #include "agent/ops/vm/cli_disk_users.h"
 #include "agent/ops/pool/cli_volume.h"
@@ -45,7 +46,7 @@ static void add_removal(GPtrArray *removals, const char *path, const char *kept)
 
 static const HaPoolSpec *pool_of(const GPtrArray *pools, const char *path)
 {
-    g_autofree char *plain = g_canonicalize_filename(path, "/");
+    g_autofree char *plain = cli_pool_plain_path(path);
     for (guint i = 0; g_str_equal(plain, path) && !strpbrk(path, "\n\t") && i < pools->len; i++)
         if (ha_pool_spec_holds(pools->pdata[i], path))
             return pools->pdata[i];
@@ -89,7 +90,8 @@ GPtrArray *cli_remove_disks_select(GBytes *xml, const GPtrArray *pools)
     const xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL);
     for (; disk; disk = io_xml_next(disk, "disk")) {
         const xmlNode *source = io_xml_child(disk, "source");
-        const char *path = io_xml_attr(source, io_xml_attr_is(disk, "type", "block") ? "dev" : "file");
+        g_autofree char *image = io_definition_rbd_path(source);
+        const char *path = image ? image : io_xml_attr(source, io_xml_attr_is(disk, "type", "block") ? "dev" : "file");
         if (path)
             add_removal(removals, path, reason_to_keep(disk, path, recorded, pools));
         else if (io_xml_attr(source, "name"))

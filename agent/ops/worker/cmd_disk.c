@@ -2,8 +2,8 @@
 /* __disk: what hactld has done on its host about copies of disks. Not for admins. */
 #include "agent/cli/line/cli_verb.h"
 
-#include "agent/ops/pool/cli_lvm_volume.h"
-#include "agent/ops/pool/cli_pool_find.h"
+#include "agent/core/settings/ha_rbd.h"
+#include "agent/ops/pool/cli_volume.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/ops/vm/cli_disk.h"
 #include "agent/ops/setup/cli_setup.h"
@@ -60,11 +60,12 @@ static gboolean set_aside(const DkCopy *copy, char **ret_where, GError **error)
 {
     const char *title = "renaming the old volume";
     g_autoptr(WireResult) result = cli_client_view(title, error);
-    g_autoptr(HaPoolSpec) pool = result ? cli_pool_of_path_in(result->view, copy->from_address) : NULL;
+    const char *path = ha_rbd_is_url(copy->from) ? copy->from : copy->from_address;
+    g_autoptr(HaPoolSpec) pool = result ? cli_pool_of_path_in(result->view, path) : NULL;
     g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
-    if (!pool || !places || dk_snapshot_user(places, copy->uuid, copy->from_address))
+    if (!pool || cli_volume_is_file(pool) || !places || dk_snapshot_user(places, copy->uuid, path))
         return result != NULL;
-    return cli_lvm_volume_set_aside(title, pool, copy->from_address, ret_where, error);
+    return cli_volume_set_aside(pool, path, title, ret_where, error);
 }
 
 static CliExit run_copy(const char *vm, GError **error)

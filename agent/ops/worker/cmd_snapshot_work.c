@@ -273,6 +273,17 @@ static char *create(const Worker *worker, GError **error)
     return conclude(worker, frozen ? "was created, with the guest's filesystems frozen" : "was created");
 }
 
+/* Only a second revert can finish it. */
+static gboolean is_half_reverted(const char *vm)
+{
+    g_auto(DkNext) next = {0};
+    g_autofree char *xml =
+        dk_cib_read(vm, &next, NULL) ? io_definition_store_read(ST_DEFINITIONS, next.definition, NULL, NULL) : NULL;
+    g_autoptr(HaNeeds) needs = xml ? io_definition_parse(xml, strlen(xml), io_mount_is_shared, NULL) : NULL;
+
+    return needs && needs->snapshot_reverting; /* the revert itself reports a failure to read */
+}
+
 static char *revert(Worker *worker, GError **error)
 {
     const CliSnapshotOrder *order = worker->order;
@@ -280,7 +291,7 @@ static char *revert(Worker *worker, GError **error)
     g_autofree char *typed = ha_vm_name_typed(order->vm);
 
     if (!dk_snapshot_revert(&worker->work, order->later, error)) {
-        if (was_running && !worker->hold->node)
+        if (was_running && !worker->hold->node && !is_half_reverted(order->vm))
             g_string_append_printf(worker->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
         return NULL;
     }
@@ -403,6 +414,14 @@ static gboolean should_run(const char *name)
     return vm && vm->wanted_running;
 }
 
+/* Somebody has told Pacemaker to start it, which the resource agent refuses. */
+static char *stop_and_revert(Worker *worker, GError **error)
+{
+    g_autofree char *stopped = set_role(worker, HA_REQUEST_VM_STOP, FALSE, worker->order->title, error);
+
+    return stopped ? hold_and_act(worker, error) : NULL;
+}
+
 static gboolean begin(const CliSnapshotOrder *order, GError **error)
 {
     gboolean forgets = g_str_equal(order->act, "forget"), reverts = g_str_equal(order->act, "revert");
@@ -434,8 +453,14 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     const DkSnapshotCluster cluster = {read_definition, publish, define, check, restore_firmware, progress,
         io_mount_is_shared, others, stop, cli_disk_record_former, will_create, &worker};
     worker.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
-    gboolean refused = g_str_equal(order.act, "rescan") && is_start_refused(order.vm);
-    g_autofree char *text = begin(&order, error) ? (refused ? rescan_and_start : hold_and_act)(&worker, error) : NULL;
+    char *(*work)(Worker *, GError **) = hold_and_act;
+    if (g_str_equal(order.act, "rescan") && is_start_refused(order.vm))
+        work = rescan_and_start;
+    if (g_str_equal(order.act, "revert") && should_run(order.vm) && is_half_reverted(order.vm)) {
+        work = stop_and_revert;
+        order.start = TRUE;
+    }
+    g_autofree char *text = begin(&order, error) ? work(&worker, error) : NULL;
     const CliSnapshotState end = {.over = TRUE,
         .exit = text ? CLI_EXIT_DONE : cli_error_exit(*error),
         .text = text ? text : (*error)->message,

@@ -9,7 +9,6 @@
 #include "agent/image/io_overlay.h"
 #include "agent/io/io_job.h"
 #include "agent/job/job_process.h"
-#include "agent/ops/pool/cli_lvm_group.h"
 #include "agent/ops/pool/cli_pool_find.h"
 #include "agent/ops/pool/cli_volume.h"
 #include "agent/ops/setup/cli_task.h"
@@ -56,17 +55,7 @@ gboolean cli_task_job_tidy(const char *input, GString *output, GError **error)
 static gboolean find_volume(
     const HaPoolSpec *pool, const char *path, const char *title, gboolean *ret_found, GError **error)
 {
-    struct stat file;
-    if (!cli_volume_room(pool, 0, title, error))
-        return FALSE;
-    if (pool->kind != HA_POOL_KIND_LVM) {
-        *ret_found = io_user_stat(path, &file) == 0 || errno != ENOENT;
-        return TRUE;
-    }
-    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, error);
-    if (group)
-        *ret_found = cli_lvm_group_find(group, strrchr(path, '/') + 1) != NULL;
-    return group != NULL;
+    return cli_volume_room(pool, 0, title, error) && cli_volume_exists(pool, path, title, ret_found, error);
 }
 
 /* @pool: NULL for an overlay outside the pools, which is never disposable. */

@@ -179,6 +179,7 @@ SPOIL(two_of_three, cmap(f, "quorum.two_node", "1"))
 SPOIL(two_no_wait, only_two_nodes(f); cmap(f, "quorum.two_node", "1"); cmap(f, "quorum.wait_for_all", "0"))
 SPOIL(two_tied, only_two_nodes(f); cmap(f, "quorum.two_node", "1"))
 SPOIL(no_blocklist, chk_probe_put(f->rbd_clients, "client.libvirt at mon1", CHK_BAD, NULL))
+SPOIL(wrong_ceph_key, chk_probe_put(f->rbd_logins, "client.libvirt at mon1", CHK_BAD, "Ceph rejects it; get the key"))
 SPOIL(two_alone, only_two_nodes(f))
 SPOIL(qdevice_slow, with_device(f); cmap(f, "quorum.device.sync_timeout", "120000"))
 SPOIL(qdevice_waits, with_device(f); cmap(f, "quorum.wait_for_all", "1"))
@@ -344,6 +345,7 @@ static const struct {
     {reader, "fence-reader", HA_FINDING_ERROR},
     {delayed, "fence-delay", HA_FINDING_WARNING},
     {two_tied, "fence-tie", HA_FINDING_WARNING},
+    {wrong_ceph_key, "rbd-login", HA_FINDING_ERROR},
     {no_blocklist, "rbd-blocklist", HA_FINDING_ERROR},
     {allowed, "fence-allowed", HA_FINDING_WARNING},
     {only_bmc, "power-loss", HA_FINDING_NOTE},

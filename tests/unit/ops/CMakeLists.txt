@@ -3,6 +3,7 @@ ha_unit_test(create/cli_create ha_commands)
 
 ha_unit_test(pool/cli_lvm ha_commands)
 ha_unit_test(pool/cli_pool_host ha_commands)
+ha_unit_test(pool/cli_rbd ha_commands)
 ha_unit_test(pool/cli_volume ha_commands)
 
 ha_unit_test(report/cli_redact ha_commands)

@@ -19,8 +19,8 @@
 /* Fields of hactl.proto that have no row, because hand-written code in agent/wire converts them. */
 static const char *const special_cases[] = {"Alert.counts", "Alert.fault", "Apply.missing", "Capacity.text",
     "Candidate.newer_block", "Compat.outlooks", "CompatCase.newer_block", "Migration.step", "Note.newer_reason",
-    "PlanMove.newer_block", "PlanMove.outlook", "Report.joined", "Report.more_storage", "ReportEnd.newer_how",
-    "ReportStorage.device_marks", "ReportStorage.device_memory", "ReportStorage.device_name",
+    "PlanMove.newer_block", "PlanMove.outlook", "PoolSpec.newer_kind", "Report.joined", "Report.more_storage",
+    "ReportEnd.newer_how", "ReportStorage.device_marks", "ReportStorage.device_memory", "ReportStorage.device_name",
     "ReportStorage.device_sectors", "ReportStorage.device_used", "ReportStorage.needed_by", "ReportVm.images",
     "ReportVm.migration", "ReportVm.written_bytes_per_s", "Request.hash", "Request.update", NULL};
 

@@ -59,7 +59,7 @@ static const struct {
     {END(HA_ON_STORAGE_LOSSES), 3},
     {END(HA_ON_UNHEALTHIES), 2},
     {END(HA_POOL_FAULTS), 3},
-    {END(HA_POOL_KINDS), 4},
+    {END(HA_POOL_KINDS), 4 + 1}, /* PoolSpec.newer_kind */
     {END(HA_READIES), 3},
     {END(HA_REASONS), 5},
     {END(HA_ROLES), 3},

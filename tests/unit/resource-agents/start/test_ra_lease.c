@@ -10,6 +10,7 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_lease.h"
 #include "agent/core/ha_leases.h"
+#include "agent/core/settings/ha_rbd.h"
 #include "agent/daemon/hd_daemon.h"
 #include "agent/io/host/io_nfs.h"
 #include "agent/local/io_ping.h"
@@ -134,6 +135,8 @@ typedef struct {
     NfsKind kind;
     const char *address, *peers, *vm, *uri; /* NULL: V4, a fenced node2, web1, CUT */
     gboolean unlocked, unwatched, release_off, writes;
+    const char *locker; /* of an RBD image; NULL: a process at V4 */
+    gboolean shared_address;
 } Row;
 
 /* Returns: (transfer full) what hactld tells the resource agent after one round of pings and the loss of node2. */
@@ -144,6 +147,10 @@ static char *leases_after_loss(const Row *row, const char *point, guint16 port)
     g_autoptr(GPtrArray) answers = ha_ground_lease_answers_new();
     HaReport *own = fixture_report(view, "node1");
 
+    g_ptr_array_add(fixture_report(view, "node2")->facts, ha_fact_new(HA_RBD_ADDRESS_FACT, V4, NULL, 0));
+    ha_facts_sort(fixture_report(view, "node2")->facts);
+    if (row->shared_address)
+        g_ptr_array_add(own->facts, ha_fact_new(HA_RBD_ADDRESS_FACT, V4, NULL, 0));
     if (row->release_off)
         ha_config_add_setting(view->config->properties, "hactl-nfs-release", "false");
     g_autoptr(GPtrArray) targets = ha_ground_lease_targets(view), answering = io_ping_answering(targets);
@@ -153,6 +160,7 @@ static char *leases_after_loss(const Row *row, const char *point, guint16 port)
     fixture_node(view, "node2")->state = HA_NODE_OFFLINE;
     ha_failover_vm(ha_failovers_suspect(failovers, "node2", 0, view->now_s * 1000), row->vm ? row->vm : "web1");
     ha_ground_lease_fill(answers, view, own->facts);
+    ha_facts_sort(own->facts);
     if (row->writes) {
         g_ptr_array_add(own->beats, ha_report_beat_new("file:/srv/vms", "node2"));
         ((HaReportBeat *)own->beats->pdata[0])->moves = TRUE;
@@ -238,6 +246,55 @@ static void a_firewall_does_not_make_a_host_look_dead(void **state)
     try_rows(*state, rows, G_N_ELEMENTS(rows));
 }
 
+/* A script stands in for Ceph's tool. row->operations is "rm" if the lock is to be broken. */
+static void try_rbd_row(const World *world, const Row *row)
+{
+    const char *xml =
+        "<domain><devices><disk type='network'><source protocol='rbd' name='vms/web1'/></disk></devices></domain>";
+    RaEnv env = {.vm = (char *)"web1",
+        .run_dir = world->dir,
+        .peers = (char *)(row->peers ? row->peers : "node2-"),
+        .migration_uri = (char *)CUT};
+    g_autofree char *leases = ra_env_path(&env, ST_LEASES), *watched = ra_env_path(&env, ST_LOCKS_WATCHED);
+    g_autofree char *tool = g_build_filename(world->dir, "rbd", NULL), *log = g_strconcat(tool, ".log", NULL);
+    g_autofree char *script = g_strdup_printf("#!/bin/sh\n[ $2 = ls ] || printf $2 >>$0.log\n"
+                                              "echo '[{\"id\":\"auto 1\",\"locker\":\"client.4\",\"address\":\"%s\"}]'",
+        row->locker ? row->locker : V4 ":0/77");
+    g_autofree char *before = g_strdup(g_getenv("PATH")), *path = g_strconcat(world->dir, ":", before, NULL);
+
+    print_message("%s\n", row->name);
+    assert_true(g_file_set_contents(tool, script, -1, NULL) && chmod(tool, 0700) == 0 && st_file_write(log, "", NULL));
+    shell(NETWORK);
+    await_answer(V4);
+    g_autofree char *text = leases_after_loss(row, "/srv/vms", 2049);
+    shell(row->then);
+    assert_true(st_file_write(leases, text, NULL) && st_file_write(watched, "", NULL));
+    env.end_us = g_get_monotonic_time() + (row->writes ? 4 : 60) * G_TIME_SPAN_SECOND;
+    g_setenv("PATH", path, TRUE);
+    ra_lease_end(&env, xml);
+    g_setenv("PATH", before, TRUE);
+    shell(NO_NETWORK);
+    g_autofree char *operations = st_file_read(log);
+    assert_string_equal(operations, row->operations);
+}
+
+static void only_a_dead_host_loses_its_rbd_lock(void **state)
+{
+    static const Row rows[] = {
+        {"fenced", NOTHING, OFF, "rm"},
+        {"hactl-nfs-release is about NFS", NOTHING, OFF, "rm", .release_off = TRUE},
+        {"a member", NOTHING, OFF, "", .peers = "node2"},
+        {"it answers in the storage network", NOTHING, NOTHING, ""},
+        {"it answers only ARP", NOTHING, DROP, ""},
+        {"it writes its heartbeat", NOTHING, ISOLATE, "", .writes = TRUE},
+        {"it ran another VM", NOTHING, OFF, "", .vm = "web2"},
+        {"another machine has the lock", NOTHING, OFF, "", .locker = "192.0.2.3:0/77"},
+        {"another host has the address too", NOTHING, OFF, "", .shared_address = TRUE},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++)
+        try_rbd_row(*state, &rows[i]);
+}
+
 static int enter_namespaces(void **state)
 {
     assert_int_equal(mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
@@ -254,6 +311,7 @@ int main(void)
         WORLD_TEST(a_lease_has_ended_when_its_lock_is_gone),
         WORLD_TEST(only_a_dead_holder_loses_its_lease),
         WORLD_TEST(a_firewall_does_not_make_a_host_look_dead),
+        WORLD_TEST(only_a_dead_host_loses_its_rbd_lock),
     };
     g_autofree char *nft = g_find_program_in_path("nft");
 

@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/disk/dk_snapshot_rbd.h"
+
+#include "agent/disk/dk_snapshot_guest.h"
+#include "agent/base/io_run.h"
+#include "agent/image/io_rbd.h"
+
+#include <string.h>
+
+#define TAKE_MS 20000U /* for one disk, while the guest cannot write */
+
+/* Returns: borrowed: Ceph's name of the snapshot. */
+static const char *name_of(const IoSnapshotDisk *disk)
+{
+    const char *at = strrchr(disk->overlay, '@');
+    return at ? at + 1 : "";
+}
+
+/* @verb: of `rbd snap`. A snapshot that is gone already needs no "rm". */
+static gboolean run(const IoSnapshotDisk *disk, const char *verb, guint timeout_ms, GError **error)
+{
+    const char *const words[] = {"snap", verb, "--no-progress", "--snap", name_of(disk), NULL};
+    g_autoptr(GError) why = NULL;
+    g_autoptr(IoRbd) rbd = io_rbd_of_path(disk->image, &why);
+    g_autofree char *out = rbd ? io_rbd_run_on_image(rbd, words, timeout_ms, &why) : NULL;
+    if (out || (g_str_equal(verb, "rm") && io_rbd_is_missing(why)))
+        return TRUE;
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "disk %s: %s", disk->target, why->message);
+    return FALSE;
+}
+
+static gboolean run_all(const IoSnapshot *snapshot, const char *verb, guint timeout_ms, GError **error)
+{
+    for (guint i = 0; i < snapshot->disks->len; i++)
+        if (!run(snapshot->disks->pdata[i], verb, timeout_ms, error))
+            return FALSE;
+    return TRUE;
+}
+
+/* ---- create ---- */
+
+void dk_rbd_add(IoSnapshot *snapshot, const GPtrArray *disks)
+{
+    guint32 number = g_random_int();
+    for (guint i = 0; i < disks->len; i++) {
+        const DkDisk *disk = disks->pdata[i];
+        g_autofree char *name = g_strdup_printf("%s@hactl-%s-%08x", disk->name, snapshot->name, number);
+        if (disk->own)
+            io_snapshot_add_disk(snapshot, disk->target, disk->name, name);
+    }
+}
+
+gboolean dk_rbd_take(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError **error)
+{
+    if (!work->order->running)
+        return run_all(snapshot, "create", IO_RBD_QUICK_MS, error) && dk_work_check(work, error);
+    snapshot->frozen = freeze && dk_guest_freeze(work);
+    gboolean ok =
+        (snapshot->disks->len == 1 || dk_guest_pause(work, error)) && run_all(snapshot, "create", TAKE_MS, error);
+    ok = dk_guest_resume(work, ok ? error : NULL) && ok;
+    dk_guest_thaw(work);
+    return ok && dk_work_check(work, error);
+}
+
+/* ---- revert ---- */
+
+static gboolean find_in_ceph(const IoSnapshotDisk *disk, gboolean *ret_found, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    g_autoptr(IoRbd) rbd = io_rbd_of_path(disk->image, &why);
+    const char *const words[] = {"snap", "ls", "--", rbd ? rbd->image : NULL, NULL};
+    g_autoptr(GPtrArray) listed = rbd ? io_rbd_list(rbd, words, IO_RBD_QUICK_MS, &why) : NULL;
+    if (!listed && !io_rbd_is_missing(why))
+        return dk_plan_accept(g_strdup_printf("disk %s: %s", disk->target, why->message), error);
+    *ret_found = FALSE;
+    for (guint i = 0; listed && i < listed->len; i++)
+        *ret_found |=
+            g_str_equal(json_object_get_string_member_with_default(listed->pdata[i], "name", ""), name_of(disk));
+    return TRUE;
+}
+
+gboolean dk_rbd_may_forget(const DkWork *work, const IoSnapshot *snapshot, GError **error)
+{
+    gboolean found = TRUE;
+    for (guint i = 0; found && i < snapshot->disks->len; i++)
+        if (!find_in_ceph(snapshot->disks->pdata[i], &found, error))
+            return FALSE;
+    return !found || dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, NULL), error);
+}
+
+static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GError **error)
+{
+    g_autoptr(GPtrArray) disks = dk_domain_disks(work->xml);
+    const DkDisk *defined = dk_domain_find(disks, disk->target);
+    if (!defined || !defined->own || !g_str_equal(defined->name, disk->image))
+        return dk_plan_accept(
+            g_strdup_printf("disk %s is no longer %s, of which the snapshot was taken; restore a backup instead",
+                disk->target, disk->image),
+            error);
+    gboolean found = FALSE;
+    if (!find_in_ceph(disk, &found, error))
+        return FALSE;
+    if (found)
+        return dk_work_check_defined(work, disk->target, error) && dk_work_check_other_vms(work, disk->image, error);
+    return dk_plan_accept(
+        g_strdup_printf("Ceph no longer has %s; remove the snapshot from the list with 'hactl snapshot "
+                        "delete %s %s --keep-files'",
+            disk->overlay, work->typed, work->order->name),
+        error);
+}
+
+gboolean dk_rbd_check(const DkWork *work, const IoSnapshot *snapshot, GError **error)
+{
+    for (guint i = 0; i < snapshot->disks->len; i++)
+        if (!check_disk(work, snapshot->disks->pdata[i], error))
+            return FALSE;
+    return TRUE;
+}
+
+static gboolean roll_back(DkWork *work, guint index, GError **error)
+{
+    const DkSnapshotCluster *cluster = work->order->cluster;
+    GPtrArray *list = work->record->list;
+    IoSnapshot *snapshot = list->pdata[index];
+    for (guint i = 0; i < snapshot->disks->len; i++) {
+        const IoSnapshotDisk *disk = snapshot->disks->pdata[i];
+        g_autofree char *text = g_strdup_printf("%s: rolling back", disk->target);
+        cluster->progress(cluster->data, text);
+        if (!dk_work_check(work, error) || !run(disk, "rollback", IO_RUN_NO_TIMEOUT, error))
+            return FALSE;
+    }
+    if (snapshot->firmware && !cluster->restore_firmware(cluster->data, work->next.definition, snapshot->name, error))
+        return FALSE;
+    for (guint i = index + 1; i < list->len; i++)
+        if (!run_all(list->pdata[i], "rm", IO_RBD_QUICK_MS, error))
+            return FALSE;
+    g_ptr_array_set_size(list, (gint)index + 1);
+    snapshot->state = IO_SNAPSHOT_COMPLETE;
+    return dk_work_check(work, error) && dk_work_write(work, error);
+}
+
+/* The new generation ID tells the guest that it has gone back in time. */
+gboolean dk_rbd_revert(DkWork *work, guint index, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    ((IoSnapshot *)work->record->list->pdata[index])->state = IO_SNAPSHOT_REVERTING;
+    work->genid = g_uuid_string_random();
+    if (!dk_work_check(work, error) || !dk_work_write(work, error))
+        return FALSE;
+    if (roll_back(work, index, &why))
+        return TRUE;
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
+        "the revert is not complete, so the VM cannot start: %s; run 'hactl snapshot revert %s %s --force' again",
+        why->message, work->typed, work->order->name);
+    return FALSE;
+}
+
+/* ---- delete ---- */
+
+/* An interrupted creation may have left the guest paused or frozen. */
+static gboolean release_guest(DkWork *work, GError **error)
+{
+    if (!dk_guest_resume(work, error))
+        return FALSE;
+    dk_guest_thaw(work);
+    return TRUE;
+}
+
+gboolean dk_rbd_delete(DkWork *work, guint index, GError **error)
+{
+    IoSnapshot *snapshot = work->record->list->pdata[index];
+    const char *vm = work->order->vm, *except = snapshot->state == IO_SNAPSHOT_REVERTING ? NULL : snapshot->name;
+    g_autoptr(GError) why = NULL;
+    if (!dk_plan_accept(dk_snapshot_check_unfinished(vm, work->record, except), error) ||
+        (work->live && !(release_guest(work, error) && dk_cib_is_quiet(vm, &work->next, error))))
+        return FALSE;
+    snapshot->state = IO_SNAPSHOT_DELETING;
+    if (!dk_work_check(work, error) || !dk_work_write(work, error))
+        return FALSE;
+    gboolean ok = run_all(snapshot, "rm", IO_RBD_QUICK_MS, &why);
+    if (ok)
+        g_ptr_array_remove_index(work->record->list, index);
+    ok = ok && dk_work_write(work, &why);
+    dk_work_mark(work);
+    if (!ok)
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
+            "%s; no data was lost: to finish the deletion, run 'hactl snapshot delete %s %s' again", why->message,
+            work->typed, work->order->name);
+    return ok;
+}
