@@ -3,7 +3,7 @@ file(GLOB_RECURSE HACTL_SOURCES CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/agent/*.[ch] ${PROJECT_SOURCE_DIR}/resource-agents/*.[ch] ${PROJECT_SOURCE_DIR}/quorum/*.[ch]
     ${PROJECT_SOURCE_DIR}/tests/*.[ch])
 find_program(CLANG_FORMAT clang-format)
-find_program(CLANG_TIDY clang-tidy)
+find_program(CLANG_TIDY clang-tidy-22)
 
 add_custom_target(check COMMAND ${CMAKE_CTEST_COMMAND} --output-on-failure --label-exclude "long|tools|style" USES_TERMINAL)
 add_custom_target(lab COMMAND ${PROJECT_SOURCE_DIR}/tests/run lab USES_TERMINAL)

@@ -5,7 +5,9 @@ Release:        1%{?dist}
 Summary:        High availability for virtual machines on plain Linux hosts
 License:        GPL-2.0-or-later
 Source0:        %{name}-%{version}.tar.gz
-BuildRequires:  gcc cmake ninja-build pkgconfig(glib-2.0) pkgconfig(gio-unix-2.0) pkgconfig(libxml-2.0) pkgconfig(json-glib-1.0)
+BuildRequires:  gcc >= 16
+BuildRequires:  cmake >= 4.4
+BuildRequires:  ninja-build pkgconfig(glib-2.0) pkgconfig(gio-unix-2.0) pkgconfig(libxml-2.0) pkgconfig(json-glib-1.0)
 BuildRequires:  pkgconfig(smartcols) pkgconfig(yaml-0.1) pkgconfig(libprotobuf-c) protobuf-c-compiler protobuf-compiler pkgconfig(libcpg) pkgconfig(libquorum) pkgconfig(libvotequorum)
 BuildRequires:  pkgconfig(libcmap) pkgconfig(pacemaker-cib) pkgconfig(libvirt) pkgconfig(gnutls) pkgconfig(libvirt-qemu) pkgconfig(libmicrohttpd) pkgconfig(libzstd) systemd-rpm-macros
 Requires:       corosync >= 3.1 pacemaker >= 2.1.5 pacemaker-cli libvirt-daemon-kvm libvirt-client openssh-clients iputils

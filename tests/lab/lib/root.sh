@@ -109,6 +109,7 @@ package_install() {
 
 # root_within RELEASE DIR COMMAND...: run COMMAND in this directory as on a machine with that release. If this machine has another
 # one, COMMAND gets a root of the release, in which it sees DIR, the lab's state and this machine's network. What it installs there is kept.
+# It can also read /usr/local and /opt, which hold the compiler and the other tools that are newer than Debian's.
 root_within() {
     local release=${1-} dir=${2-} root work
     need_release "$release"
@@ -129,6 +130,7 @@ root_enter() {
     mount -t tmpfs -o mode=755 tmpfs "$root/run"
     mount --bind "$2/tmp" "$root/tmp"
     for dir in sys dev; do mount --rbind "/$dir" "$root/$dir"; done
+    for dir in /usr/local /opt; do [[ ! -d $dir ]] || mount --bind -o ro "$dir" "$root$dir"; done
     for dir in "$3" "$4"; do mkdir -p "$root$dir" && mount --bind "$dir" "$root$dir"; done
     cp /etc/hosts /etc/resolv.conf "$root/etc/"
     cd "$root" || exit

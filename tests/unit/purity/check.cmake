@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 # Every symbol that ARCHIVE needs and does not define itself must match a line of ALLOWED.
 execute_process(COMMAND ${NM} --undefined-only --format=posix ${ARCHIVE} OUTPUT_VARIABLE wanted COMMAND_ERROR_IS_FATAL ANY)
 execute_process(COMMAND ${NM} --defined-only --extern-only --format=posix ${ARCHIVE} OUTPUT_VARIABLE defined COMMAND_ERROR_IS_FATAL ANY)
