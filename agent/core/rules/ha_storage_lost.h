@@ -12,8 +12,9 @@
 
 #include "agent/core/ha_core.h"
 
-/* After an outage for all hosts, they reconnect at different times: NFS and iSCSI clients retry with growing pauses. */
-#define HA_STORAGE_RECONNECT_MS 90000
+/* After an outage for all hosts, they reconnect at different times. The server or a switch may serve one of them two
+ * minutes later than another, and TCP then waits up to two more minutes for its next attempt. */
+#define HA_STORAGE_RECONNECT_MS 300000
 
 /**
  * ha_storage_lost_ends_move - why the live move of @vm is to be cancelled: it can't complete, or the recovery of a

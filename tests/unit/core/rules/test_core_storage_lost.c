@@ -301,7 +301,7 @@ static void a_hang_counts_from_the_last_good_answer(void **state)
             g_ptr_array_set_size(report->vms, 0);
         vm1_hangs(&bench, rows[i].good_age_ms);
         assert_non_null(strstr(said_of(&bench, HA_NOTE_VM_STATE), "disk I/O is hanging"));
-        assert_int_equal(acts_after_ms(&bench, 200000), rows[i].after_ms);
+        assert_int_equal(acts_after_ms(&bench, 400000), rows[i].after_ms);
         const HaChange *change = effect(&bench, HA_EFFECT_CHANGE)->changes->pdata[0];
         assert_string_equal(change->vm, "vm1");
         assert_int_equal(change->mode, HA_MOVE_RESTART);
@@ -323,7 +323,7 @@ static void the_delay_begins_when_saturated_storage_stops_making_progress(void *
     Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 30);
     vm1_hangs(&bench, FOUND_MS);
     stays_saturated_for(&bench, 10 * DELAY_MS);
-    assert_int_equal(acts_after_ms(&bench, 200000), DELAY_MS - 1000);
+    assert_int_equal(acts_after_ms(&bench, 400000), DELAY_MS - 1000);
     bench_free(&bench);
 }
 
@@ -337,7 +337,7 @@ static void a_guest_is_not_powered_off_while_its_storage_is_saturated(void **sta
     give_config(&bench);
     assert_non_null(strstr(said_of(&bench, HA_NOTE_VM_STATE), "more time to shut down"));
     stays_saturated_for(&bench, 10 * DELAY_MS);
-    assert_in_range(acts_after_ms(&bench, 200000), 1000, DELAY_MS);
+    assert_in_range(acts_after_ms(&bench, 400000), 1000, DELAY_MS);
     const HaChange *change = effect(&bench, HA_EFFECT_CHANGE)->changes->pdata[0];
     assert_int_equal(change->kind, HA_CHANGE_ROLE_SET);
     assert_false(ha_guest_off_possible(view, ha_config_find_vm(view->config, "vm1")));
@@ -395,7 +395,7 @@ static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
     assert_string_equal(worst->id, "storage-hangs");
     assert_string_equal(worst->subject, "vm1");
     assert_int_equal(worst->severity, HA_FINDING_ERROR);
-    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    assert_int_equal(acts_after_ms(&bench, 400000), -1);
 
     nfs_on(&bench, "node1")->ok = TRUE;
     bench.now_ms += 1000;
@@ -422,7 +422,7 @@ static void a_failing_probe_alone_stops_nothing(void **state)
 {
     Bench bench = bench_on_nfs(HA_STORAGE_FENCE, 30);
     nfs_hangs(&bench, FOUND_MS);
-    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    assert_int_equal(acts_after_ms(&bench, 400000), -1);
     bench_free(&bench);
 }
 
@@ -435,10 +435,10 @@ static void an_outage_for_all_stops_nothing(void **state)
     vm1_hangs(&bench, 19000);
     assert_int_equal(acts_after_ms(&bench, 8000), -1);
     others[0]->ok = others[1]->ok = FALSE;
-    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    assert_int_equal(acts_after_ms(&bench, 400000), -1);
     others[0]->ok = TRUE;
     others[0]->good_age_ms = 1;
-    assert_in_range(acts_after_ms(&bench, 200000), HA_STORAGE_RECONNECT_MS, HA_STORAGE_RECONNECT_MS + 2000);
+    assert_in_range(acts_after_ms(&bench, 400000), 300000, 302000);
     bench_free(&bench);
 }
 
@@ -447,12 +447,12 @@ static void a_vm_that_was_idle_during_the_outage_has_the_same_time(void **state)
     Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 20);
     nfs_hangs(&bench, FOUND_MS);
     nfs_on(&bench, "node2")->ok = nfs_on(&bench, "node3")->ok = FALSE;
-    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    assert_int_equal(acts_after_ms(&bench, 400000), -1);
     nfs_on(&bench, "node2")->ok = TRUE;
     nfs_on(&bench, "node2")->good_age_ms = 1;
     assert_int_equal(acts_after_ms(&bench, 5000), -1);
     vm1_hangs(&bench, 205000);
-    assert_in_range(acts_after_ms(&bench, 200000), HA_STORAGE_RECONNECT_MS - 7000, HA_STORAGE_RECONNECT_MS);
+    assert_in_range(acts_after_ms(&bench, 400000), HA_STORAGE_RECONNECT_MS - 7000, HA_STORAGE_RECONNECT_MS);
     bench_free(&bench);
 }
 
@@ -462,9 +462,9 @@ static void an_empty_mount_point_is_not_the_pool(void **state)
     nfs_on(&bench, "node3")->ok = FALSE;
     nfs_on(&bench, "node2")->total_bytes = 1u << 30;
     vm1_hangs(&bench, FOUND_MS);
-    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    assert_int_equal(acts_after_ms(&bench, 400000), -1);
     nfs_on(&bench, "node2")->shared = TRUE;
-    assert_true(acts_after_ms(&bench, 200000) > 0);
+    assert_true(acts_after_ms(&bench, 400000) > 0);
     bench_free(&bench);
 }
 
@@ -477,7 +477,7 @@ static void a_stop_that_ends_in_fencing_needs_a_device_and_quorum(void **state)
             fixture_node(bench.world, "node3")->state = HA_NODE_OFFLINE;
         give_config(&bench);
         vm1_hangs(&bench, FOUND_MS);
-        assert_int_equal(acts_after_ms(&bench, 200000), -1);
+        assert_int_equal(acts_after_ms(&bench, 400000), -1);
         bench_free(&bench);
     }
 }
