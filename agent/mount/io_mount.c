@@ -49,9 +49,10 @@ static gboolean read_line(const char *line, const char *end, char **ret_mount, c
     return TRUE;
 }
 
-char *io_mount_type(const char *table, const char *path)
+/* Returns: (nullable) what follows the dash in the line of the mount that @path lies on. */
+static const char *find_mount(const char *table, const char *path)
 {
-    g_autofree char *best = NULL;
+    const char *best = NULL;
     gsize best_len = 0;
 
     for (const char *line = table, *end; *line; line = end + (*end != '\0')) {
@@ -63,10 +64,31 @@ char *io_mount_type(const char *table, const char *path)
         if (best && strlen(mount) < best_len) /* of equals the later one lies on top */
             continue;
         best_len = strlen(mount);
-        g_free(best);
-        best = g_steal_pointer(&type);
+        best = strstr(line, " - ") + 3;
     }
-    return g_steal_pointer(&best);
+    return best;
+}
+
+char *io_mount_type(const char *table, const char *path)
+{
+    const char *type = find_mount(table, path);
+
+    return type ? g_strndup(type, strcspn(type, " \n")) : NULL;
+}
+
+char *io_mount_options(const char *table, const char *path)
+{
+    const char *type = find_mount(table, path);
+    g_autofree char *rest = type ? g_strndup(type, strcspn(type, "\n")) : NULL;
+    const char *blank = rest ? strrchr(rest, ' ') : NULL;
+
+    return g_strconcat(",", blank ? blank + 1 : "", ",", NULL);
+}
+
+gboolean io_mount_is_unfit_smb(const char *type, const char *options)
+{
+    return (g_strcmp0(type, "cifs") == 0 || g_strcmp0(type, "smb3") == 0) &&
+           (!strstr(options, ",nobrl,") || strstr(options, ",soft,"));
 }
 
 char *io_mount_origin(const char *table, const char *path)

@@ -17,6 +17,15 @@
  */
 char *io_mount_type(const char *table, const char *path);
 
+/** io_mount_options - that filesystem's own options. Returns: (transfer full) with a comma at each end. */
+char *io_mount_options(const char *table, const char *path);
+
+/**
+ * io_mount_is_unfit_smb - is this an SMB mount on which QEMU cannot work safely? SMB's locks are mandatory, so QEMU's
+ * image locks make its own writes fail. @type: nullable. @options: as io_mount_options returns them.
+ */
+gboolean io_mount_is_unfit_smb(const char *type, const char *options);
+
 /** io_mount_origin - where that filesystem is mounted; of a bind mount, where its source is. Returns: as above. */
 char *io_mount_origin(const char *table, const char *path);
 

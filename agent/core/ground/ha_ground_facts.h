@@ -27,6 +27,13 @@
 #define HA_NFS_SOFT "soft"       /* requests fail after a timeout */
 #define HA_NFS_SOFTERR "softerr" /* the same, with another errno */
 
+/* Subject: the mount point of any other shared file system with VM disks; text: its type; value: one of the
+ * following. Older versions do not report it. */
+#define HA_GROUND_LOCKS "image-locks"
+#define HA_LOCKS_SHARED 0
+#define HA_LOCKS_LOCAL 1     /* they stay on each host */
+#define HA_LOCKS_UNFIT_SMB 2 /* SMB without nobrl or hard */
+
 /* Subject: a mount point; text: its type; value 0: GlusterFS that caches file sizes, 1: FUSE of which that is unknown.
  */
 #define HA_GROUND_GLUSTER "gluster-cache"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* All hosts usually mount an export alike, so hosts that say the same of a mount point share one finding. */
 #include "agent/core/ground/ha_ground.h"
 
+#include "agent/core/ground/ha_ground_alike.h"
 #include "agent/core/ground/ha_ground_lease.h"
 #include "agent/core/model/ha_option.h"
 
@@ -9,26 +9,6 @@
 #define SHORTEN                                                                                                        \
     "to shorten the lease on a Linux server, set lease-time=20 in the [nfsd] section of /etc/nfs.conf and restart "    \
     "nfs-server; the lease applies to all clients of that server"
-
-static gboolean says_the_same(const HaReport *report, const HaFact *fact)
-{
-    const HaFact *own = report ? ha_facts_find(report->facts, fact->id, fact->subject) : NULL;
-    return own && own->value == fact->value && g_strcmp0(own->text, fact->text) == 0;
-}
-
-/* Returns: (transfer full) the hosts that report @fact; NULL unless @first is the first of them. */
-static char *hosts_of(const HaView *view, const HaFact *fact, const HaReport *first)
-{
-    g_autoptr(GString) hosts = g_string_new(NULL);
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        if (!says_the_same(ha_ground_report(view, i), fact))
-            continue;
-        if (!hosts->len && ha_ground_report(view, i) != first)
-            return NULL;
-        g_string_append_printf(hosts, "%s%s", hosts->len ? ", " : "", ha_ground_report(view, i)->node);
-    }
-    return g_strdup(hosts->str);
-}
 
 /* Only a host that has the mount can recover a VM on it. */
 static char *ping_obstacle(const HaView *view, const HaReport *host, const char *point, const HaNfsClient *client)
@@ -64,7 +44,7 @@ static char *release_obstacle(const HaView *view, const HaFact *fact)
         return g_strdup("hactl does not end the lease, because hactl-nfs-release is false");
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaReport *host = ha_ground_report(view, i);
-        g_autofree char *why = says_the_same(host, fact) ? host_obstacle(view, host, fact->subject) : NULL;
+        g_autofree char *why = ha_ground_reports_alike(host, fact) ? host_obstacle(view, host, fact->subject) : NULL;
         if (why)
             return g_strdup_printf("hactl may be unable to end the lease of %s: %s", host->node, why);
     }
@@ -129,7 +109,7 @@ static void judge_mount(
 static void judge_fact(
     const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    g_autofree char *hosts = hosts_of(view, fact, report);
+    g_autofree char *hosts = ha_ground_hosts_of(view, fact, report);
     if (hosts)
         judge_mount(self, view, fact, hosts, concerns);
 }

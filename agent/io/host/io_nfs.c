@@ -15,7 +15,7 @@
 #define MOUNTS_MAX 64u /* in a report; a mount for each VM is possible, and they are alike then */
 
 typedef struct {
-    char *point;
+    char *point, *type;
     char *options; /* ",rw,vers=4.2,...,"; NULL: not NFS */
     gint64 lease_s;
     gboolean used;
@@ -26,6 +26,7 @@ static void mount_free(gpointer data)
     Mount *mount = data;
 
     g_free(mount->point);
+    g_free(mount->type);
     g_free(mount->options);
     g_free(mount);
 }
@@ -33,7 +34,7 @@ static void mount_free(gpointer data)
 /* "device nas:/vms mounted on /srv/vms with fstype nfs4 statvers=1.1"; blanks in a path are written as \040. */
 static Mount *read_device(const char *line)
 {
-    static const char before[] = " mounted on ";
+    static const char before[] = " mounted on ", with[] = " with fstype ";
     const char *at = *line == '\t' ? NULL : strstr(line, before);
 
     if (at == NULL)
@@ -42,6 +43,9 @@ static Mount *read_device(const char *line)
     g_autofree char *point = g_strndup(at, strcspn(at, " "));
     Mount *mount = g_new0(Mount, 1);
     mount->point = g_strcompress(point);
+    at += strlen(point);
+    at += g_str_has_prefix(at, with) ? strlen(with) : 0;
+    mount->type = g_strndup(at, strcspn(at, " "));
     return mount;
 }
 
@@ -103,8 +107,8 @@ static char *option_of(const char *options, const char *key)
     return at ? g_strndup(at + strlen(key), strcspn(at + strlen(key), ",")) : NULL;
 }
 
-/* mountstats lacks the server's address. */
-static char *server_of(const Mount *mount, const char *mounts)
+/* mountstats lacks the server's address, and has no options of other file systems. Returns: as Mount.options. */
+static char *all_options_of(const Mount *mount, const char *mounts)
 {
     g_auto(GStrv) lines = g_strsplit(mounts, "\n", -1);
 
@@ -112,9 +116,9 @@ static char *server_of(const Mount *mount, const char *mounts)
         g_auto(GStrv) fields = g_strsplit(lines[i], " ", -1);
         g_autofree char *point = g_strv_length(fields) > 3 ? g_strcompress(fields[1]) : NULL;
         if (g_strcmp0(point, mount->point) == 0)
-            return option_of(fields[3], ",addr=");
+            return g_strconcat(",", fields[3], ",", NULL);
     }
-    return NULL;
+    return g_strdup(",");
 }
 
 /* @text: nullable. */
@@ -129,7 +133,8 @@ static gboolean is_address_for_others(const char *text)
 static HaFact *client_of(const Mount *mount, const IoNfsHost *host)
 {
     guint32 minor = strstr(mount->options, ",vers=4.2,") ? 2 : strstr(mount->options, ",vers=4.1,") ? 1 : 0;
-    g_autofree char *server = server_of(mount, host->mounts), *address = option_of(mount->options, ",clientaddr=");
+    g_autofree char *all = all_options_of(mount, host->mounts);
+    g_autofree char *server = option_of(all, ",addr="), *address = option_of(mount->options, ",clientaddr=");
     g_autofree char *port = strstr(mount->options, ",proto=tcp") ? option_of(mount->options, ",port=") : NULL;
     g_autofree char *owner =
         g_strdup_printf("Linux NFSv4.%u %s%s%s", minor, host->uniquifier, *host->uniquifier ? "/" : "", host->name);
@@ -152,6 +157,19 @@ static HaFact *fact_of(const Mount *mount)
     return ha_fact_new(HA_GROUND_NFS, mount->point, words, mount->lease_s);
 }
 
+/* OCFS2's own cluster stack has no locks across hosts, and shows no cluster_stack option. */
+static HaFact *locks_of(const Mount *mount, const IoNfsHost *host)
+{
+    g_autofree char *all = all_options_of(mount, host->mounts);
+    gboolean local = strstr(all, ",nobrl,") || strstr(all, ",localflocks,") ||
+                     (g_str_equal(mount->type, "ocfs2") && !strstr(all, ",cluster_stack=pcmk,"));
+
+    return ha_fact_new(HA_GROUND_LOCKS, mount->point, mount->type,
+        io_mount_is_unfit_smb(mount->type, all) ? HA_LOCKS_UNFIT_SMB
+        : local                                 ? HA_LOCKS_LOCAL
+                                                : HA_LOCKS_SHARED);
+}
+
 void io_nfs_find(const HkPlaces *places, const IoNfsHost *host, GPtrArray *facts)
 {
     g_autoptr(GPtrArray) mounts = read_mounts(host->mountstats);
@@ -163,12 +181,12 @@ void io_nfs_find(const HkPlaces *places, const IoNfsHost *host, GPtrArray *facts
     }
     for (guint i = 0, n = 0; i < mounts->len && n < MOUNTS_MAX; i++) {
         const Mount *mount = mounts->pdata[i];
-        if (!mount->used || !mount->options)
+        if (!mount->used || !io_mount_type_is_shared(mount->type) || g_str_equal(mount->type, "autofs"))
             continue;
-        HaFact *client = client_of(mount, host);
+        HaFact *client = mount->options ? client_of(mount, host) : NULL;
         if (client)
             g_ptr_array_add(facts, client);
-        g_ptr_array_add(facts, fact_of(mount));
+        g_ptr_array_add(facts, mount->options ? fact_of(mount) : locks_of(mount, host));
         n++;
     }
 }

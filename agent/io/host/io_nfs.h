@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_nfs - the options and the lease time of the NFS mounts that hold VM disks. No server is contacted. */
+/* io_nfs - the options and the lease time of the NFS mounts that hold VM disks, and how the other shared mounts with VM
+ * disks lock. No server is contacted. */
 #ifndef IO_NFS_H
 #define IO_NFS_H
 

@@ -153,8 +153,17 @@ static gboolean inspect(Work *work, GError **error)
             error, "cannot use %s: %s; mount the shared storage at that path on every host", path, g_strerror(errno));
     if (!S_ISDIR(directory.st_mode))
         return REFUSE(error, "%s is not a directory; name the directory that is to hold the disk images", path);
-    return io_mount_is_shared(path) ||
-           REFUSE(error, "%s is on a local file system; mount the shared storage at that path on every host", path);
+    g_autofree char *type = io_mount_shared_type(path), *table = NULL;
+    if (!type)
+        return REFUSE(error, "%s is on a local file system; mount the shared storage at that path on every host", path);
+    if (!g_file_get_contents(IO_MOUNT_TABLE, &table, NULL, error))
+        return FALSE;
+    g_autofree char *options = io_mount_options(table, path);
+    return !io_mount_is_unfit_smb(type, options) ||
+           REFUSE(error,
+               "%s is an SMB mount on which QEMU's writes can fail; mount it with the options nobrl and hard on every "
+               "host, or use NFS",
+               path);
 }
 
 static gboolean mark(Work *work, GError **error)

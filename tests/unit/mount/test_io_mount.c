@@ -111,10 +111,26 @@ static void what_libvirt_does_not_take_for_shared(void **state)
     assert_false(io_mount_type_is_trusted("smb3", 11003000));
 }
 
+static void smb_needs_nobrl_and_hard(void **state)
+{
+    static const char shares[] = "22 1 8:1 / / rw - ext4 /dev/sda1 rw\n"
+                                 "40 22 0:40 / /default rw - cifs //nas/a rw,vers=3.1.1,soft,nounix\n"
+                                 "41 22 0:41 / /soft rw - smb3 //nas/a rw,soft,nobrl\n"
+                                 "42 22 0:42 / /locking rw - cifs //nas/a rw,hard\n"
+                                 "43 22 0:43 / /fit rw - cifs //nas/a\\040b rw,hard,nobrl";
+    static const char *const paths[] = {"/fit/vms", "/srv", "/default", "/soft", "/locking"};
+
+    for (gsize i = 0; i < G_N_ELEMENTS(paths); i++) {
+        g_autofree char *type = io_mount_type(shares, paths[i]), *options = io_mount_options(shares, paths[i]);
+        assert_int_equal(io_mount_is_unfit_smb(type, options), i >= 2);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_libvirt_does_not_take_for_shared),
+        cmocka_unit_test(smb_needs_nobrl_and_hard),
         cmocka_unit_test(test_shared_points),
         cmocka_unit_test(test_type),
         cmocka_unit_test(test_shared),

@@ -46,6 +46,33 @@ static void nfsv3_locks_and_soft_mounts_are_warnings(void **state G_GNUC_UNUSED)
     assert_concern(concerns->pdata[3], HA_FINDING_NOTE, "on node2 keeps locks local", "another host");
 }
 
+static void other_file_systems_say_how_long_a_failover_waits(void **state G_GNUC_UNUSED)
+{
+    static const struct {
+        const char *type;
+        gint64 local;
+        const char *text, *remedy;
+    } rows[] = {
+        {"ceph", HA_LOCKS_SHARED, "the CephFS mount /srv/vms on node1, node2: Ceph keeps", "RBD pool"},
+        {"gfs2", HA_LOCKS_SHARED, "when that host has been fenced", "nothing to do"},
+        {"ocfs2", HA_LOCKS_LOCAL, "the OCFS2 mount /srv/vms on node1, node2: its locks are local", "never open"},
+        {"cifs", HA_LOCKS_LOCAL, "the SMB mount /srv/vms on node1, node2: the server waits", "never open"},
+        {"cifs", HA_LOCKS_UNFIT_SMB, "lacks the option nobrl or hard", "/etc/fstab"},
+        {"lustre", HA_LOCKS_SHARED, "the lustre mount /srv/vms on node1, node2: hactl does not know",
+            "test a failover"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(HaView) view = fixture_new(2);
+        for (guint k = 0; k < 2; k++)
+            g_ptr_array_add(fixture_report(view, k ? "node2" : "node1")->facts,
+                ha_fact_new(HA_GROUND_LOCKS, "/srv/vms", rows[i].type, rows[i].local));
+        g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
+        assert_int_equal(concerns->len, 1);
+        assert_concern(concerns->pdata[0], rows[i].local == HA_LOCKS_UNFIT_SMB ? HA_FINDING_WARNING : HA_FINDING_NOTE,
+            rows[i].text, rows[i].remedy);
+    }
+}
+
 #define POINT "/srv/my vms"
 
 /* @id: nullable: the host reports no client. */
@@ -192,6 +219,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(hosts_that_agree_share_a_note),
+        cmocka_unit_test(other_file_systems_say_how_long_a_failover_waits),
         cmocka_unit_test(nfsv3_locks_and_soft_mounts_are_warnings),
         cmocka_unit_test(the_note_says_which_time_applies),
         cmocka_unit_test(nobody_is_pinged_unless_the_property_is_known_to_be_on),

@@ -63,6 +63,41 @@ static void each_disk_names_its_mount(void **state)
     }
 }
 
+static void other_shared_mounts_say_how_they_lock(void **state)
+{
+    static const struct {
+        const char *type, *options;
+        gint64 local; /* -1: no fact */
+    } rows[] = {
+        {"ceph", "rw,name=hosts", 0},
+        {"gfs2", "rw,relatime", 0},
+        {"gfs2", "rw,localflocks", 1},
+        {"ocfs2", "rw,heartbeat=none,cluster_stack=pcmk,coherency=full", 0},
+        {"ocfs2", "rw,heartbeat=local,coherency=full", 1},
+        {"cifs", "rw,vers=3.1.1,hard,nobrl", HA_LOCKS_LOCAL},
+        {"cifs", "rw,vers=3.1.1,soft,nobrl", HA_LOCKS_UNFIT_SMB},
+        {"smb3", "rw,vers=3.1.1,hard", HA_LOCKS_UNFIT_SMB},
+        {"xfs", "rw", -1},
+        {"autofs", "rw", -1},
+    };
+    g_autoptr(HkPlaces) places = hk_places_new("boot", "node1");
+
+    g_ptr_array_add(hk_places_add(places, "web1", "1", HK_PLACE_HERE, NULL)->disks, g_strdup("/srv/my vms/a"));
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *stats = g_strdup_printf("device x mounted on /srv/my\\040vms with fstype %s\n", rows[i].type);
+        g_autofree char *mounts = g_strdup_printf("x /srv/my\\040vms %s %s 0 0\n", rows[i].type, rows[i].options);
+        g_autoptr(GPtrArray) facts = ha_facts_new();
+
+        io_nfs_find(places, &(IoNfsHost){stats, mounts, "node1", ""}, facts);
+        assert_int_equal(facts->len, rows[i].local >= 0);
+        if (rows[i].local < 0)
+            continue;
+        const HaFact *fact = ha_facts_find(facts, HA_GROUND_LOCKS, "/srv/my vms");
+        assert_string_equal(fact->text, rows[i].type);
+        assert_int_equal(fact->value, rows[i].local);
+    }
+}
+
 static void a_client_is_reported_if_its_lease_can_be_ended(void **state)
 {
     static const char *const rows[][4] = {
@@ -92,6 +127,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_disk_names_its_mount),
+        cmocka_unit_test(other_shared_mounts_say_how_they_lock),
         cmocka_unit_test(a_client_is_reported_if_its_lease_can_be_ended),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
