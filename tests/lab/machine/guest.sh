@@ -37,7 +37,8 @@ machine_guest_xml() {
         nas) source=$(machine_nfs_disk "/srv/vms/$name.qcow2") ;;
         squash) source=$(machine_nfs_disk "/srv/squash/$name.qcow2") ;;
         iscsi) source=$(machine_iscsi_disk "$name") ;;
-        *) die "guest xml: on whole machines --disk is nas, squash or iscsi" ;;
+        /*) source="<disk type='file' device='disk'><driver name='qemu' type='qcow2'/><source file='$disk/$name.qcow2'/>" ;;
+        *) die "guest xml: on whole machines --disk is nas, squash, iscsi, or the directory that has NAME.qcow2" ;;
     esac
     number=$(guest_number "$name")
     kernel=$(guest_build)/tiny
@@ -107,7 +108,7 @@ END
         die "the multipath devices do not appear on $1"
 }
 
-# verify NAME FILE: FILE is the guest's disk on the storage server. Every record that the recorder has seen acknowledged
+# verify NAME FILE [HOST]: FILE is the guest's disk on the storage server, or on HOST. Every record that the recorder has seen acknowledged
 # must be in it, as written by the boot that acknowledged it. Prints their number.
 machine_guest_verify() {
     local name=${1-} file=${2-} work format=raw missing
@@ -120,7 +121,7 @@ machine_guest_verify() {
     ticks_ask json 0 | jq -r --arg name "$name" '.guests[] | select(.name == $name) | .boot_ids[] | select(.records)
         | "\(.id) \(range(.records.first; .records.last + 1))"' | sort >"$work/acknowledged"
     [[ -s $work/acknowledged ]] || die "guest verify: $name has not acknowledged any write"
-    host_run storage head -c "$([[ $format == qcow2 ]] && echo 80M || echo 16M)" "$file" </dev/null >"$work/image" || die "guest verify: $file can't be read on the storage server"
+    host_run "${3:-storage}" head -c "$([[ $format == qcow2 ]] && echo 80M || echo 16M)" "$file" </dev/null >"$work/image" || die "guest verify: $file can't be read on ${3:-the storage server}"
     qemu-img convert -f "$format" -O raw "$work/image" "$work/raw"
     tr -d '\0' <"$work/raw" | sort >"$work/written"
     missing=$(comm -23 "$work/acknowledged" "$work/written")

@@ -5,9 +5,9 @@
 
 IMAGE_BASE='linux-image-amd64 dbus libpam-systemd openssh-server sudo nfs-common bridge-utils zstd'
 IMAGE_HOST='open-iscsi multipath-tools jq strace lvm2 virtinst cloud-image-utils virtnbdbackup'
-IMAGE_STORAGE='nfs-kernel-server tgt corosync-qnetd nfs-ganesha nfs-ganesha-vfs'
+IMAGE_STORAGE='nfs-kernel-server tgt corosync-qnetd nfs-ganesha nfs-ganesha-vfs samba'
 # Not installed, but apt finds them in a host. The pattern matches nothing on Debian 12.
-IMAGE_MIRROR='sbd corosync-qdevice ?exact-name(fence-agents-sbd)'
+IMAGE_MIRROR='sbd corosync-qdevice cifs-utils dlm-controld gfs2-utils ocfs2-tools ?exact-name(fence-agents-sbd)'
 
 # What hactl's package depends on and recommends, with its libraries: installing it in a machine then needs no mirror.
 image_needs() {
@@ -113,7 +113,7 @@ image_pack() {
             printf 'Optimize=%s\n' no-expr-simplify compress-fast no-minimize no-diff-encode >>"$root/etc/apparmor/parser.conf"
             echo 'deb [trusted=yes] file:/srv/mirror ./' >"$root/etc/apt/sources.list"
         else
-            systemctl --root="$root" disable nfs-ganesha.service # a case starts it in place of the kernel's server
+            systemctl --root="$root" disable nfs-ganesha.service smbd.service nmbd.service # cases start them
             mkdir -p "$root"/srv/{vms,squash,luns}
             chown 64055:64055 "$root/srv/squash" # libvirt-qemu, the same on every Debian host
             printf '%s 10.73.0.0/16(rw,sync,no_subtree_check%s)\n' /srv/vms ,no_root_squash /srv/squash '' >"$root/etc/exports"

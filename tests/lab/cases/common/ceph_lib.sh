@@ -24,12 +24,13 @@ ceph-authtool --create-keyring keys --gen-key -n mon. --cap mon 'allow *'
 ceph-authtool keys --gen-key -n client.admin --cap mon 'allow *' --cap osd 'allow *'
 ceph-authtool keys --gen-key -n osd.0 --cap mon 'allow profile osd' --cap osd 'allow *'
 ceph-authtool keys --gen-key -n client.libvirt --cap mon 'profile rbd' --cap osd 'profile rbd'
+start() { if [[ -d /run/systemd/system ]]; then systemd-run "$@" -c "$CEPH_CONF" -f; else "$@" </dev/null &>/dev/null; fi; }
 ceph-mon --mkfs -i a
-systemd-run ceph-mon -c "$CEPH_CONF" -f -i a
+start ceph-mon -i a
 id=$(uuidgen)
 timeout 120 ceph osd create "$id"
 ceph-osd -i 0 --mkfs --osd-uuid "$id"
-systemd-run ceph-osd -c "$CEPH_CONF" -f -i 0
+start ceph-osd -i 0
 ceph osd pool create vms 8
 timeout 120 rbd pool init vms
 SCRIPT

@@ -8,7 +8,8 @@
 #   machines.sh watchdog sbd_disk sbd_hosts   watchdog fencing; these have an order, and remove the BMCs' fence devices
 #   machines.sh readme                        the README's installation, on machines of its own
 #
-# parts: up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job
+# parts: up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall
+#        nfs3 nas_reboot nas_grace nas_late smb cephfs gfs2 ocfs2 watchdog sbd_disk sbd_hosts watchdog_job
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/../common/lib.sh"
 
@@ -52,6 +53,7 @@ disk_file() { # VM: its disk on the storage server
     local source
     source=$(on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { print $2 }')
     [[ $source ]] || return
+    [[ ${DISK[$1]} != /* ]] || { echo "$source" && return; } # read on the VM's host
     [[ $source != /dev/hactl-pool-* ]] || { lvm_file "${source##*/}" && return; }
     [[ $source == /dev/* || $source == /srv/vms/* || $source == /srv/squash/* ]] || source=/srv/vms/${source##*/} # in a named pool
     if [[ $source == /dev/* ]]; then echo "/srv/luns/${source: -1}"; else echo "$source"; fi
@@ -69,7 +71,7 @@ assert_intact() {
         processes=$(for host in $(hosts); do on "$host" pgrep -f -- "-name guest=$vm," || true; done | wc -l)
         ((processes == 1)) || broken "$vm has $processes QEMU processes"
         file=$(disk_file "$vm") || fail "cannot find the disk of $vm"
-        records=$(lab guest verify "$vm" "$file") || broken "$vm has lost acknowledged writes"
+        records=$(lab guest verify "$vm" "$file" "$([[ ${DISK[$vm]} != /* ]] || vm_node "$vm")") || broken "$vm has lost acknowledged writes"
         say "$vm runs once, and its disk has all $records acknowledged records"
     done
     until_true 300 "no hactl- constraint is left" no_constraints
@@ -97,6 +99,7 @@ mend() {
 add_vm() {
     if ! vm_json "any(.vms[]; .name == \"$1\" and .managed)" >/dev/null; then
         lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" >"$WORK/vm.xml"
+        [[ ${DISK[$1]} != /* ]] || expect 0 on "$ADMIN" qemu-img create -f qcow2 "${DISK[$1]}/$1.qcow2" 64M
         [[ $1 != aio* ]] || sed -i "s/type='qcow2'/& cache='none' io='native'/" "$WORK/vm.xml"
         on "$ADMIN" sh -c "cat >$1.xml" <"$WORK/vm.xml"
         expect 0 hactl vm add --xml "$1.xml" --stopped
@@ -352,8 +355,11 @@ part_vlan() {
 }
 
 source "$CASES/common/jobs_lib.sh"
+source "$CASES/common/ceph_lib.sh"
+source "$CASES/common/machines_kinds_lib.sh"
 source "$CASES/common/machines_lvm_lib.sh"
 source "$CASES/common/machines_nfs_lib.sh"
+source "$CASES/common/machines_outage_lib.sh"
 source "$CASES/common/machines_postcopy_lib.sh"
 source "$CASES/common/machines_readme_lib.sh"
 source "$CASES/common/machines_snapshot_lib.sh"
@@ -361,7 +367,8 @@ source "$CASES/common/machines_watchdog_lib.sh"
 source "$CASES/common/machines_weight_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall
+    nfs3 nas_reboot nas_grace nas_late smb cephfs gfs2 ocfs2 watchdog sbd_disk sbd_hosts watchdog_job)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -1,0 +1,94 @@
+# shellcheck shell=bash
+# The parts `nas_reboot`, `nas_grace` and `nas_late` of machines.sh: the NFS server goes away for all hosts, and comes back.
+# shellcheck disable=SC2016,SC2034 # scripts for the machines are in single quotes; machines.sh reads the variables
+
+OUTAGE_S=200 # by then the clients' pauses between their attempts have stopped growing
+LATE_S=120
+
+begin_on_nfs() { # one VM on NFS 4.2, and one on NFSv3
+    mend
+    add_nfs3_pools
+    begin nfs1 nlm1
+    FENCINGS=$(fencings)
+}
+assert_untouched() {
+    assert_intact 0
+    [[ $(fencings) == "$FENCINGS" ]] || broken "a host was fenced"
+}
+all_hang() { { hactl status --json || true; } | jq -e 'any(.problems[]; .kind == "storage-hangs")'; }
+has_lasted() { (($(seconds_since "$1") >= $2)); } # SINCE_MS SECONDS
+await_writes() {                                  # SINCE_MS WHAT: prints when each VM wrote again
+    local vm
+    local -A before
+    for vm in "${VMS[@]}"; do before[$vm]=$(last_record "$vm"); done
+    while ((${#before[@]})); do
+        for vm in "${!before[@]}"; do
+            wrote_more "$vm" "${before[$vm]}" || continue
+            say "$vm wrote again $(seconds_since "$1") s after $2"
+            unset "before[$vm]"
+        done
+        ! has_lasted "$1" 600 || fail "no write of ${!before[*]} has completed since $2"
+        sleep 2
+    done
+}
+
+part_nas_reboot() {
+    local boot
+    begin_on_nfs
+    boot=$(boot_id storage)
+    on storage systemctl --no-block reboot
+    until_true 300 "status says that the VMs hang" all_hang
+    until_true 900 "the server has booted again" has_rebooted storage "$boot"
+    await_writes "$SINCE" "the reboot began"
+    assert_untouched
+}
+
+# The server ends its grace period when all known clients have reclaimed their locks, so a third client stays away.
+in_grace() { [[ $(on storage cat /proc/fs/nfsd/v4_end_grace) == N ]]; }
+enter_grace() {
+    expect 0 on storage sh -ec 'systemctl stop nfs-server nfsdcld
+        python3 -c "if 1:
+            import sqlite3
+            db = sqlite3.connect(\"/var/lib/nfs/nfsdcld/main.sqlite\")
+            epoch = db.execute(\"select current from grace\").fetchone()[0]
+            db.execute(\"insert or replace into \x22rec-%016x\x22 (id) values (?)\" % epoch, (b\"absent\",))
+            db.commit()"
+        systemctl start nfsdcld nfs-server'
+    in_grace || fail "the server is not in its grace period"
+    SINCE=$(lab ticks now)
+}
+
+part_nas_grace() {
+    begin nfs1
+    FENCINGS=$(fencings)
+    enter_grace
+    drain_once
+    assert_untouched
+    until_true 300 "the grace period has ended" eval '! in_grace'
+
+    enter_grace
+    cut_power
+    until_true 300 "nfs1 waits for the server" is_waiting nfs1
+    in_grace || fail "the grace period ended before the first start was tried"
+    recover
+}
+
+# The host without VMs gets its connection back first, so hactl could restart the VMs there.
+reaches_nas() { hactl pool list --json | jq -e --arg host "$1" 'all(.pools[] | select(.name | test("/srv/(vms|hactl/nlm)")) | .nodes[]; .node != $host or .state != "lost")'; }
+part_nas_late() {
+    local host healed
+    begin_on_nfs
+    for host in $(hosts); do lab cut "$host" storage; done
+    until_true 300 "status says that the VMs hang" all_hang
+    expect 0 on storage systemctl stop nfs-server
+    until_true 600 "the outage has lasted $OUTAGE_S s" has_lasted "$SINCE" "$OUTAGE_S"
+    expect 0 on storage systemctl start nfs-server
+    lab heal "$TO"
+    healed=$(lab ticks now)
+    until_true 600 "$TO reaches the server" reaches_nas "$TO"
+    say "$TO reached the server $(seconds_since "$healed") s after it was back"
+    until_true 600 "$FROM is $LATE_S s late" has_lasted "$healed" "$((LATE_S + $(seconds_since "$healed")))"
+    lab heal "$FROM"
+    await_writes "$(lab ticks now)" "$FROM had its network back"
+    assert_untouched
+}
