@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_guest.h"
 
+#include "agent/base/io_transient.h"
 #include "agent/image/io_apparmor.h"
 #include "agent/migrate/mig_bitmap.h"
 #include "agent/state/st_file.h"
@@ -178,6 +179,27 @@ gboolean dk_guest_pause(DkWork *work, GError **error)
 static char *freeze_file(const DkWork *work)
 {
     return dk_copy_run_path(ST_DISK_RUNS, work->order->vm, "frozen");
+}
+
+/* It has a unit of its own, because systemd kills the rest of this one. Its input ends with this process. */
+GSubprocess *dk_guest_guard(const DkWork *work, GError **error)
+{
+    static const char script[] = "echo; exec >/dev/null 2>&1; read -r _\n"
+                                 "[ ! -e \"$2\" ] || { virsh -c qemu:///system resume \"$1\" && rm \"$2\"; }\n"
+                                 "[ ! -e \"$3\" ] || { virsh -c qemu:///system domfsthaw \"$1\" && rm \"$3\"; }";
+    const IoTransient unit = {.description = "hactl snapshot guard", .wait = TRUE, .fallback = IO_TRANSIENT_CHILD};
+    g_autofree char *paused = pause_file(work), *frozen = freeze_file(work);
+    g_auto(GStrv) argv = io_transient_command(
+        &unit, (const char *const[]){"sh", "-c", script, "guard", work->needs->uuid, paused, frozen, NULL});
+    g_autoptr(GSubprocess) guard = g_subprocess_newv(
+        (const char *const *)argv, G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, error);
+    char ready = 0;
+    gssize got = guard ? g_input_stream_read(g_subprocess_get_stdout_pipe(guard), &ready, 1, NULL, error) : -1;
+
+    if (got == 0)
+        g_set_error(
+            error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "systemd-run has failed; see 'journalctl -e' on the VM's host");
+    return got > 0 ? g_steal_pointer(&guard) : NULL;
 }
 
 gboolean dk_guest_freeze(DkWork *work)

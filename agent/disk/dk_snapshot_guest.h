@@ -5,6 +5,8 @@
 
 #include "agent/disk/dk_snapshot_work.h"
 
+#include <gio/gio.h>
+
 /** dk_guest_check_idle - is libvirt free for it, and would Pacemaker leave the VM alone? */
 gboolean dk_guest_check_idle(DkWork *work, GError **error);
 
@@ -21,6 +23,13 @@ gboolean dk_guest_is_on(const DkWork *work, const char *target, const char *path
  * definition, then call dk_guest_resume.
  */
 gboolean dk_guest_merge(DkWork *work, const IoSnapshotDisk *disk, GError **error);
+
+/**
+ * dk_guest_guard - start a process that resumes and thaws the guest if this one dies. Not for a merge, during whose
+ * pause the definition may name the wrong image.
+ * Returns: (transfer full) the process, which ends with its input.
+ */
+GSubprocess *dk_guest_guard(const DkWork *work, GError **error);
 
 /** dk_guest_freeze - have the guest's agent freeze its filesystems. Returns: FALSE with a remark if it has not. */
 gboolean dk_guest_freeze(DkWork *work);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #define TAKE_MS 20000U /* for one disk, while the guest cannot write */
+#define REQUEST_S "120" /* a rollback takes as long as it needs, but none of its requests to Ceph may hang */
 
 /* Returns: borrowed: Ceph's name of the snapshot. */
 static const char *name_of(const IoSnapshotDisk *disk)
@@ -19,7 +20,8 @@ static const char *name_of(const IoSnapshotDisk *disk)
 /* @verb: of `rbd snap`. A snapshot that is gone already needs no "rm". */
 static gboolean run(const IoSnapshotDisk *disk, const char *verb, guint timeout_ms, GError **error)
 {
-    const char *const words[] = {"snap", verb, "--no-progress", "--snap", name_of(disk), NULL};
+    const char *const words[] = {"snap", verb, "--no-progress", "--snap", name_of(disk), "--rados-osd-op-timeout",
+        REQUEST_S, "--rados-mon-op-timeout", REQUEST_S, NULL};
     g_autoptr(GError) why = NULL;
     g_autoptr(IoRbd) rbd = io_rbd_of_path(disk->image, &why);
     g_autofree char *out = rbd ? io_rbd_run_on_image(rbd, words, timeout_ms, &why) : NULL;
@@ -54,11 +56,15 @@ gboolean dk_rbd_take(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError
 {
     if (!work->order->running)
         return run_all(snapshot, "create", IO_RBD_QUICK_MS, error) && dk_work_check(work, error);
+    g_autoptr(GSubprocess) guard = dk_guest_guard(work, error);
+    if (!guard)
+        return FALSE;
     snapshot->frozen = freeze && dk_guest_freeze(work);
     gboolean ok =
         (snapshot->disks->len == 1 || dk_guest_pause(work, error)) && run_all(snapshot, "create", TAKE_MS, error);
     ok = dk_guest_resume(work, ok ? error : NULL) && ok;
     dk_guest_thaw(work);
+    g_output_stream_close(g_subprocess_get_stdin_pipe(guard), NULL, NULL);
     return ok && dk_work_check(work, error);
 }
 

@@ -194,6 +194,7 @@ exec /usr/bin/rbd "$@"
 SCRIPT
     refused 3 interrupted snapshot create writer half
     on "$host" rm /usr/local/sbin/rbd
+    await_writes writer
     until_true 60 "the half snapshot is deleted" hactl snapshot delete writer half
     [[ $(rbd ls --long) != *@* ]] || fail "Ceph still has snapshots: $(rbd ls --long)"
     await_writes writer
