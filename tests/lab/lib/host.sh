@@ -143,6 +143,7 @@ host_exec() {
     shift
     case $host in
         storage | switch | recorder) exec nsenter --net="$(ns_path "$host")" -- "$@" ;;
+        server) server_exec "$@" ;;
         *) need_node "$host" && host_enter "$host" "$@" ;;
     esac
 }

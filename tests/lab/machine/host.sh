@@ -74,7 +74,7 @@ host_exec() {
     case $1 in
         switch | recorder) ns_run switch "${@:2}" ;;
         storage) host_run "$@" ;;
-        server) nsenter --target "$(<"$LAB_DIR/run/server.pid")" --net --mount -- chroot "$LAB_DISK/package-server/root" "${@:2}" ;;
+        server) server_exec "${@:2}" ;;
         *) need_node "$1" && host_run "$@" ;;
     esac
 }

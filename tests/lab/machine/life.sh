@@ -15,7 +15,7 @@ machine_main() {
         package | within) "root_$verb" "$@" ;;
         guest) machine_guest "$@" ;;
         ticks) [[ ${1-} != stop ]] || die "ticks stop: not available on whole machines. Use 'lab ticks reset'." && ticks_verb "$@" ;;
-        server) machine_server "$@" ;;
+        server) server_up switch storage "$@" ;;
         wait) machine_wait "$@" ;;
         service) die "service: not available on whole machines. Use 'lab exec HOST systemctl ...'." ;;
         watch) die "watch: not available on whole machines, whose processes can't be seen from outside. 'lab ticks report' shows two copies of a guest." ;;
@@ -122,24 +122,6 @@ machine_wait() {
         host) lab_load && need_node "${2-}" && machine_await "$2" "${4:-900}" ;;
         *) die "wait: on whole machines, 'host HOST' or 'guest NAME'" ;;
     esac
-}
-
-# server PACKAGE...: a server that is too heavy to emulate. It is a root of the release with these packages, and has no init.
-machine_server() {
-    local layer=$LAB_DISK/package-server
-    lab_load
-    (($#)) || die "server: name its packages"
-    [[ ! -e $LAB_DIR/run/server.pid ]] || return 0
-    layer_make server "$LAB_RELEASE" "${*:2}" "$1"
-    ns_run switch ip address add 10.73.0.254/16 dev storage
-    # shellcheck disable=SC2016
-    spawn "$LAB_DIR/log/server" nsenter --net="$(ns_path switch)" -- unshare --mount --propagation private bash -euc '
-        mount -t overlay overlay -o "lowerdir=$1,upperdir=$2/upper,workdir=$2/work" "$2/root"
-        mount -t proc proc "$2/root/proc"
-        for dir in sys dev; do mount --rbind "/$dir" "$2/root/$dir"; done
-        echo $$ >"$3"
-        exec sleep infinity' - "$(root_of "$LAB_RELEASE")" "$layer" "$LAB_DIR/run/server.pid"
-    wait_until 60 test -s "$LAB_DIR/run/server.pid" || die "the server does not start: see $LAB_DIR/log/server"
 }
 
 machine_networks() {

@@ -45,6 +45,10 @@ await_writes() { until_true 60 "$1 writes to its disks" wrote_more "$1" "$(ackno
 # On the file server it is read past the page cache, which may be older than the guest's direct writes.
 records_in() {
     local cache=writeback
+    if [[ $2 == vms/* ]]; then # an image of the server's Ceph
+        ceph_on server rbd export --no-progress "$2" - | tr -d '\0' | sort
+        return
+    fi
     [[ ! $2 =~ ^/srv/(vms|squash|hactl)/ ]] || cache=none
     # shellcheck disable=SC2016
     on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -T "$2" -O raw "$1" /tmp/records
