@@ -197,8 +197,8 @@ GSubprocess *dk_guest_guard(const DkWork *work, GError **error)
     gssize got = guard ? g_input_stream_read(g_subprocess_get_stdout_pipe(guard), &ready, 1, NULL, error) : -1;
 
     if (got == 0)
-        g_set_error(
-            error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "systemd-run has failed; see 'journalctl -e' on the VM's host");
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
+            "systemd cannot start the snapshot's guard; see 'journalctl -e' on the VM's host");
     return got > 0 ? g_steal_pointer(&guard) : NULL;
 }
 
