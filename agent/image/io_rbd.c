@@ -163,7 +163,7 @@ static const char *own_message(char *err)
     return start + strspn(start, " ");
 }
 
-static char *run(const IoRbd *rbd, const char *const *words, gboolean json, guint timeout_ms, GError **error)
+static char *run_once(const IoRbd *rbd, const char *const *words, gboolean json, guint timeout_ms, GError **error)
 {
     g_autofree char *program = g_find_program_in_path("rbd");
     if (!program) {
@@ -178,6 +178,23 @@ static char *run(const IoRbd *rbd, const char *const *words, gboolean json, guin
         g_set_error_literal(error, G_IO_ERROR, g_io_error_from_errno(tool->exit_code), own_message(tool->err));
     else
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "%s; run 'hactl pool check'", tool->error);
+    return NULL;
+}
+
+/* rbd also ends with ENOENT when the pool or a file of the login is missing. Then the image may well exist. */
+static char *run(const IoRbd *rbd, const char *const *words, gboolean json, guint timeout_ms, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    char *out = run_once(rbd, words, json, timeout_ms, &why);
+    if (out)
+        return out;
+    g_autoptr(GError) of_pool = NULL;
+    if (io_rbd_is_missing(why))
+        g_free(run_once(rbd, (const char *const[]){"ls", NULL}, FALSE, IO_RBD_QUICK_MS, &of_pool));
+    if (of_pool)
+        g_set_error_literal(error, G_IO_ERROR, G_IO_ERROR_FAILED, of_pool->message);
+    else
+        g_propagate_error(error, g_steal_pointer(&why));
     return NULL;
 }
 

@@ -148,9 +148,11 @@ static gboolean remove_image(
     }
     const char *const words[] = {"rm", "--no-progress", NULL};
     gint64 until_us = g_get_monotonic_time() + WATCH_US;
-    while (image.id && !run(path, words, LONG_MS, &why) && !io_rbd_is_missing(why)) {
+    for (guint tries = 0; image.id && !run(path, words, LONG_MS, &why) && !io_rbd_is_missing(why); tries++) {
         if (!io_rbd_is_busy(why) || g_get_monotonic_time() >= until_us)
             return fail("remove", path, why, error);
+        if (tries == 0)
+            cli_error_warn(path, "Ceph reports the image as in use; trying again for 40 s");
         g_clear_error(&why);
         g_usleep(RETRY_US);
     }

@@ -22,6 +22,7 @@
 #include "agent/probe/io_rados.h"
 #include "agent/wire/wire_manifest.h"
 
+#include <glib/gstdio.h>
 #include <string.h>
 
 #define ID "0b0a6f0e-3c1d-4c59-8a55-6f1f6a2f7a01"
@@ -228,6 +229,24 @@ static void a_half_reverted_vm_must_not_start(void **state)
     }
 }
 
+static void a_missing_pool_is_not_a_missing_image(void **state)
+{
+    static const char *const scripts[] = {"#!/bin/sh\n[ $1 = ls ] && exit\necho 'rbd: no image' >&2\nexit 2\n",
+        "#!/bin/sh\necho 'rbd: no pool' >&2\nexit 2\n"};
+    g_autofree char *before = g_strdup(g_getenv("PATH")), *path = g_strjoin(":", *state, before, NULL);
+    g_autoptr(IoRbd) rbd = io_rbd_of_path(PATH "/a", NULL);
+    g_setenv("PATH", path, TRUE);
+    for (gsize i = 0; i < G_N_ELEMENTS(scripts); i++) {
+        g_autoptr(GError) error = NULL;
+        g_autofree char *program = put_file(*state, "rbd", scripts[i], -1);
+        assert_int_equal(g_chmod(program, 0700), 0);
+        assert_null(io_rbd_run_on_image(rbd, (const char *const[]){"info", NULL}, IO_RBD_QUICK_MS, &error));
+        assert_int_equal(io_rbd_is_missing(error), i == 0);
+        assert_string_equal(error->message, i ? "rbd: no pool" : "rbd: no image");
+    }
+    g_setenv("PATH", before, TRUE);
+}
+
 static void the_free_space_is_that_of_the_named_pool(void **state)
 {
     const char *df = "{\"stats\":{\"total_bytes\":9},\"pools\":[{\"name\":\"vms2\",\"id\":2,\"stats\":{\"stored\":1,"
@@ -263,6 +282,7 @@ int main(void)
         cmocka_unit_test(a_host_finds_only_the_access_of_this_very_pool),
         cmocka_unit_test(a_volume_has_one_name_everywhere),
         cmocka_unit_test(a_half_reverted_vm_must_not_start),
+        cmocka_unit_test(a_missing_pool_is_not_a_missing_image),
         cmocka_unit_test(the_free_space_is_that_of_the_named_pool),
         cmocka_unit_test(only_one_process_is_ever_blocklisted),
     };
