@@ -133,6 +133,7 @@ cockpit.locale({
     "Banned hosts": [null, "起動禁止のホスト"],
     "being created": [null, "作成中"],
     "being deleted": [null, "削除中"],
+    "being reverted to": [null, "復元中"],
     "blocked": [null, "更新不可"],
     "bridge": [null, "ブリッジ"],
     "Bridges": [null, "ブリッジ"],
