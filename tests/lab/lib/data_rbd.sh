@@ -39,7 +39,7 @@ new_vm() {
     expect 0 hactl vm start "$VM"
     await_writes "$VM"
     DECOYS=("server $VM-vda" "server $VM-vdb-000000")
-    for image in "${DECOYS[@]}"; do echo 'the only copy' | rbd import --no-progress - "${image#* }"; done
+    for image in "${DECOYS[@]}"; do echo 'the only copy' | ceph_on server rbd import --no-progress - "vms/${image#* }"; done
 }
 assert_decoy() { [[ $(rbd export --no-progress "$2" - | tr -d '\0') == 'the only copy' ]] || broken "the image $2 was deleted, renamed or overwritten"; }
 

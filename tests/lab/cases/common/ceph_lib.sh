@@ -24,9 +24,10 @@ ceph-authtool --create-keyring keys --gen-key -n mon. --cap mon 'allow *'
 ceph-authtool keys --gen-key -n client.admin --cap mon 'allow *' --cap osd 'allow *'
 ceph-authtool keys --gen-key -n osd.0 --cap mon 'allow profile osd' --cap osd 'allow *'
 ceph-authtool keys --gen-key -n client.libvirt --cap mon 'profile rbd' --cap osd 'profile rbd'
-start() { if [[ -d /run/systemd/system ]]; then systemd-run "$@" -c "$CEPH_CONF" -f; else "$@" </dev/null &>/dev/null; fi; }
-ceph-mon --mkfs -i a
-start ceph-mon -i a
+# Debian 13's OSD looks for its classes below its working directory.
+start() { if [[ -d /run/systemd/system ]]; then systemd-run "$@" -c "$CEPH_CONF" -f; else env -C / "$@" </dev/null &>/dev/null; fi; }
+ceph-mon --mkfs -i a --public-addr "$1"
+start ceph-mon -i a --public-addr "$1"
 id=$(uuidgen)
 timeout 120 ceph osd create "$id"
 ceph-osd -i 0 --mkfs --osd-uuid "$id"
