@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define TAKE_MS 20000U /* for one disk, while the guest cannot write */
+#define TAKE_MS 20000U  /* for one disk, while the guest cannot write */
 #define REQUEST_S "120" /* a rollback takes as long as it needs, but none of its requests to Ceph may hang */
 
 /* Returns: borrowed: Ceph's name of the snapshot. */
