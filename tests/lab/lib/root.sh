@@ -158,7 +158,7 @@ root_package() {
 }
 
 package_build() {
-    local release=$1 source=$2 work=$3 commit=$4 pack=$2/packaging/deb tree=$2
+    local release=$1 source=$2 work=$3 commit=$4 pack=$2/packaging/deb tree=$2 compiler=()
     say "lab: builds the package of ${commit:-this tree} for $release (log: $work/log)"
     if [[ $commit ]]; then
         tree=$work/tree
@@ -166,10 +166,12 @@ package_build() {
         git -C "$source" -c safe.directory='*' archive "$commit" | tar -x -C "$tree" ||
             die "commit $commit is not in this checkout's history; fetch it: git fetch --unshallow"
         [[ ! -x $tree/packaging/deb ]] || pack=$tree/packaging/deb
+        # Releases up to 1.0 were built with Debian's compiler, and GCC 16 rejects some of them.
+        ! git -C "$source" -c safe.directory='*' merge-base --is-ancestor "$commit" 24ab258c || compiler=(CC=/usr/bin/gcc)
     fi
     rm -rf "$work"/out "$work"/new
     # shellcheck disable=SC2016
-    (cd "$source" && root_within "$release" . nice sh -euc '
+    (cd "$source" && root_within "$release" . nice env "${compiler[@]}" sh -euc '
         packaging/install-deps --host
         cmake -S "$1" -B "$2/build" -G Ninja -DCMAKE_INSTALL_PREFIX=/usr -DCMAKE_BUILD_TYPE=Release -DHACTL_TESTS=OFF
         cmake --build "$2/build"
