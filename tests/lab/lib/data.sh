@@ -22,6 +22,7 @@ WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<t
 # The steps are drawn blindly, so some do not fit the VM as the earlier ones have left it.
 REFUSALS=(
     'is not being migrated|migrate cancel .* is already running on|no disk of this VM is being copied' # the copy ended before it was cancelled
+    'storage cancel .* too late: disk .* was already moved' # or while it was being cancelled
     'the VM has snapshots' # a copy would lose them
     'is attached to the running VM, but is not in its definition|is in the VM.s definition, but not attached' # by attach or edit
 )
