@@ -108,9 +108,11 @@ part_smb() {
     mend
     smb_up
     mount_by_fstab //storage/vms /srv/smb cifs "$SMB_OPTIONS,_netdev"
-    expect 0 on "$ADMIN" truncate -s 1M /srv/smb/probe
-    expect 1 on "$ADMIN" qemu-io -f raw -c 'write 0 512' /srv/smb/probe
-    expect 0 on "$ADMIN" rm /srv/smb/probe
+    # When a second host has the image open, as in a migration, the server enforces QEMU's locks against QEMU itself.
+    expect 0 on node1 truncate -s 1M /srv/smb/probe
+    expect 1 on node2 sh -c 'exec 3</srv/smb/probe; ssh node1 "qemu-io -t none -f raw -c \"write 0 512\" /srv/smb/probe"'
+    expect_out 'write failed'
+    expect 0 on node1 rm /srv/smb/probe
     expect 5 hactl pool add smb --dir /srv/smb
     expect_err 'nobrl and hard'
     mount_by_fstab //storage/vms /srv/smb cifs "$SMB_OPTIONS,nobrl,hard,_netdev"
@@ -121,6 +123,9 @@ part_smb() {
     begin smb1
     until_true 300 "check says how long a failover waits" check_says 'the SMB mount /srv/smb on [^:]*: the server waits'
     drain_once
+    cut_power
+    recover
+    begin smb1 # the migration had ended the host's lease on the image; now the host is the only one that has opened it
     cut_power
     recover
     drop_pool smb smb1
