@@ -37,7 +37,8 @@ diagnose() {
     lab ticks report || true
 }
 
-constraints_left() { on "$ADMIN" cibadmin -Q -o constraints | grep -v 'id="hactl-fence-' | grep -c 'id="hactl-' || true; } # `fence add` makes lasting ones
+# `fence add` and `pool add --clone` make lasting ones.
+constraints_left() { on "$ADMIN" cibadmin -Q -o constraints | grep -vE 'id="hactl-(fence|clone)-' | grep -c 'id="hactl-' || true; }
 
 # ---- what the guests saw ----
 
