@@ -2,7 +2,7 @@
 # An RBD pool on a real Ceph: from `pool add` to a created VM, snapshots, storage moves, a drain, a power cut and lost OSDs.
 # node3 runs Ceph, so the VMs stay on the other two hosts.
 #
-#   rbd_pool.sh [PART...]    parts: up add create change snapshots killed frozen move failover lost key late space remove leave
+#   rbd_pool.sh [PART...]    parts: up add create import change snapshots killed frozen move failover lost key late space remove leave
 #                            Each needs those before it.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-rbd}
 # shellcheck source=tests/lab/cases/common/lib.sh
@@ -107,6 +107,23 @@ part_create() {
     refused 5 "used by web1" pool remove fast
     expect 0 hactl vm stop web1 --force
     expect 0 hactl vm remove web1 --remove-disks --yes
+    [[ ! $(rbd ls) ]] || fail "images are left: $(rbd ls)"
+}
+
+# virt-v2v replays its recorded output, as in import_ova.sh.
+part_import() {
+    tar -C "$CASES/../../unit/support/imports" -c . |
+        on node1 sh -ec 'cd /root; tar -x; mkdir bin; mv virt-v2v bin; ln -s /bin/true bin/nbdkit; ln -s /bin/true bin/nbdcopy'
+    lab guest image "$WORK/dc1.qcow2" --name dc1
+    save dc1.qcow2 <"$WORK/dc1.qcow2"
+    expect 0 on node1 qemu-img convert -O vhdx /root/dc1.qcow2 /root/dc1.vhdx
+    expect 0 on node1 env PATH=/root/bin:/usr/sbin:/usr/bin REPLAY=/root/debian12 REPLAY_CASE=disk \
+        hactl vm import /root/dc1.vhdx --network br-guest --memory 32M --start
+    lab wait guest dc1
+    [[ $(rbd ls) == dc1-* ]] || fail "the imported disk is not in Ceph: $(rbd ls)"
+    expect 0 hactl migrate dc1
+    expect 0 hactl vm stop dc1 --force
+    expect 0 hactl vm remove dc1 --remove-disks --yes
     [[ ! $(rbd ls) ]] || fail "images are left: $(rbd ls)"
 }
 
@@ -339,7 +356,7 @@ part_leave() {
     until_true 60 "node2 has deleted the key" has_no_trace node2
 }
 
-(($#)) || set -- up add create change snapshots killed frozen move failover lost key late space remove leave
+(($#)) || set -- up add create import change snapshots killed frozen move failover lost key late space remove leave
 for part; do
     say "$part"
     "part_$part"
