@@ -31,8 +31,10 @@
  * following. Older versions do not report it. */
 #define HA_GROUND_LOCKS "image-locks"
 #define HA_LOCKS_SHARED 0
-#define HA_LOCKS_LOCAL 1     /* they stay on each host */
-#define HA_LOCKS_UNFIT_SMB 2 /* SMB without nobrl or hard */
+#define HA_LOCKS_LOCAL 1      /* they stay on each host */
+#define HA_LOCKS_UNFIT_SMB 2  /* SMB without nobrl or hard */
+#define HA_LOCKS_BROKEN_DLM 3 /* they never end: io_mount_dlm.h */
+#define HA_LOCKS_DLM_LINK "ln -s libstonithd.so.56 /usr/lib/$(uname -m)-linux-gnu/libstonithd.so.26"
 
 /* Subject: a mount point; text: its type; value 0: GlusterFS that caches file sizes, 1: FUSE of which that is unknown.
  */

@@ -21,7 +21,7 @@ static const Wait by_gluster = {"the servers keep a failed host's image locks un
                                 "Gluster's defaults its VMs start about 42 s after the failure",
     "nothing to do"};
 static const Wait by_smb = {"the server waits for a failed host to give up its lease on an image, so with Samba's "
-                            "defaults its VMs start about 30 s after the fencing; " UNGUARDED,
+                            "defaults its VMs start up to about 30 s after the fencing; " UNGUARDED,
     KEEP_OFF};
 static const Wait no_wait = {
     "its locks are local to each host, so recovery waits for no lock, and " UNGUARDED, KEEP_OFF};
@@ -67,6 +67,14 @@ static void judge_fact(
         return;
     }
     Kind kind = kind_of(fact->text);
+    if (fact->value == HA_LOCKS_BROKEN_DLM) {
+        ha_finding_add(concerns, self->id, HA_FINDING_ERROR, "cluster",
+            ha_remedy("on Debian 13, run `" HA_LOCKS_DLM_LINK "` on every host"),
+            "the %s mount %s on %s would hang after any host failure, because dlm_stonith cannot load Pacemaker's "
+            "library",
+            kind.name, fact->subject, hosts);
+        return;
+    }
     const Wait *wait = fact->value == HA_LOCKS_LOCAL ? kind.local : kind.shared;
     ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster", ha_remedy("%s", wait->remedy),
         "the %s mount %s on %s: %s", kind.name, fact->subject, hosts, wait->text);

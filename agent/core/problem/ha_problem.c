@@ -320,7 +320,8 @@ static const HaProblem storage[] = {
         "wait for the server's lease."},
     {"image-locks", CHECK, 30, "a failover waits for image locks",
         "A note for each shared file system other than NFS that holds VM disks. It says how long the VMs of a failed "
-        "host wait for the end of that host's locks. An SMB mount without the options nobrl and hard is a warning."},
+        "host wait for the end of that host's locks. An SMB mount without the options nobrl and hard is a warning. "
+        "GFS2 or OCFS2 on a host whose DLM cannot confirm a fencing is an error."},
     {"rbd-login", CHECK, 0, "a host cannot use its Ceph client",
         "Ceph rejects the client's key, the host cannot use the type of the key, the client lacks a capability for the "
         "pool, or the monitors or OSDs do not respond. VMs with RBD disks cannot start on that host or migrate to it. "

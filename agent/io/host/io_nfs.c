@@ -5,6 +5,7 @@
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/storage/ha_disk.h"
 #include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_dlm.h"
 #include "agent/state/st_file.h"
 
 #include <gio/gio.h>
@@ -165,9 +166,10 @@ static HaFact *locks_of(const Mount *mount, const IoNfsHost *host)
                      (g_str_equal(mount->type, "ocfs2") && !strstr(all, ",cluster_stack=pcmk,"));
 
     return ha_fact_new(HA_GROUND_LOCKS, mount->point, mount->type,
-        io_mount_is_unfit_smb(mount->type, all) ? HA_LOCKS_UNFIT_SMB
-        : local                                 ? HA_LOCKS_LOCAL
-                                                : HA_LOCKS_SHARED);
+        io_mount_is_unfit_smb(mount->type, all)                   ? HA_LOCKS_UNFIT_SMB
+        : host->broken_dlm && io_mount_uses_dlm(mount->type, all) ? HA_LOCKS_BROKEN_DLM
+        : local                                                   ? HA_LOCKS_LOCAL
+                                                                  : HA_LOCKS_SHARED);
 }
 
 void io_nfs_find(const HkPlaces *places, const IoNfsHost *host, GPtrArray *facts)
@@ -212,5 +214,6 @@ void io_nfs_look(GPtrArray *facts)
 
     /* Until hactld has written the places, no VM's disks are known. */
     if (places && mountstats && mounts)
-        io_nfs_find(places, &(IoNfsHost){mountstats, mounts, g_get_host_name(), uniquifier}, facts);
+        io_nfs_find(
+            places, &(IoNfsHost){mountstats, mounts, g_get_host_name(), uniquifier, io_mount_dlm_is_broken("")}, facts);
 }

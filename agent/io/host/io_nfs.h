@@ -11,6 +11,7 @@ typedef struct {
     const char *mountstats, *mounts; /* the texts of these files in /proc/self */
     const char *name;                /* the host's name */
     const char *uniquifier;          /* that the kernel adds to it; may be empty */
+    gboolean broken_dlm;
 } IoNfsHost;
 
 /** io_nfs_find - add the facts of ha_ground_facts.h and ha_nfs_client.h. */

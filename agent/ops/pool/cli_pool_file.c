@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/ops/pool/cli_pool_file.h"
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/base/io_user.h"
 #include "agent/cli/cli_error.h"
 #include "agent/core/util/ha_typed.h"
 #include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_dlm.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -159,6 +161,11 @@ static gboolean inspect(Work *work, GError **error)
     if (!g_file_get_contents(IO_MOUNT_TABLE, &table, NULL, error))
         return FALSE;
     g_autofree char *options = io_mount_options(table, path);
+    if (io_mount_uses_dlm(type, options) && io_mount_dlm_is_broken(""))
+        return REFUSE(error,
+            "%s would hang after any host failure, because dlm_stonith cannot load Pacemaker's library; on Debian 13, "
+            "run '" HA_LOCKS_DLM_LINK "' on every host",
+            path);
     return !io_mount_is_unfit_smb(type, options) ||
            REFUSE(error,
                "%s is an SMB mount on which QEMU's writes can fail; mount it with the options nobrl and hard on every "

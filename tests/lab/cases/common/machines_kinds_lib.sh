@@ -204,14 +204,26 @@ dlm_up() { # PACKAGE: of the file system's tools. Pacemaker starts DLM, so the p
     for host in $(hosts); do until_true 300 "DLM runs on $host" on "$host" dlm_tool status; done
 }
 
+# With Debian 13's DLM as it is installed, the file system would hang for ever after the power cut.
+refused_until_mended() { # ARGUMENT...
+    local host remedy
+    for host in $(hosts); do on "$host" sh -c 'rm -f /usr/lib/*/libstonithd.so.26'; done
+    expect 5 hactl "$@"
+    expect_err dlm_stonith
+    remedy=$(tr -s ' \n' ' ' <"$WORK/err" | grep -o "ln -s [^']*" | head -n 1)
+    for host in $(hosts); do expect 0 on "$host" sh -c "$remedy && sync"; done
+}
+
 cluster_file_system() { # TYPE VM DEVICE
     local host
     add_clone "$1" heartbeat Filesystem "device=$3" "directory=/srv/$1" "fstype=$1"
     for host in $(hosts); do until_true 400 "$host has the mount" on "$host" mountpoint "/srv/$1"; done
+    [[ $HACTL_LAB_RELEASE != trixie ]] || refused_until_mended pool add "$1" --clone "$1-clone"
     expect 0 hactl pool add "$1" --clone "$1-clone"
     begin "$2"
     until_true 300 "check says how long a failover waits" check_says "mount /srv/$1 on [^:]*: DLM ends"
     drain_once
+    expect 0 on "$TO" crm_resource --wait # standby has stopped the clones there
     expect 0 is_locked_for "$TO" "$2"
     cut_power
     recover

@@ -58,6 +58,7 @@ static void other_file_systems_say_how_long_a_failover_waits(void **state G_GNUC
         {"ocfs2", HA_LOCKS_LOCAL, "the OCFS2 mount /srv/vms on node1, node2: its locks are local", "never open"},
         {"cifs", HA_LOCKS_LOCAL, "the SMB mount /srv/vms on node1, node2: the server waits", "never open"},
         {"cifs", HA_LOCKS_UNFIT_SMB, "lacks the option nobrl or hard", "/etc/fstab"},
+        {"gfs2", HA_LOCKS_BROKEN_DLM, "the GFS2 mount /srv/vms on node1, node2 would hang", "ln -s"},
         {"lustre", HA_LOCKS_SHARED, "the lustre mount /srv/vms on node1, node2: hactl does not know",
             "test a failover"},
     };
@@ -68,7 +69,10 @@ static void other_file_systems_say_how_long_a_failover_waits(void **state G_GNUC
                 ha_fact_new(HA_GROUND_LOCKS, "/srv/vms", rows[i].type, rows[i].local));
         g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
         assert_int_equal(concerns->len, 1);
-        assert_concern(concerns->pdata[0], rows[i].local == HA_LOCKS_UNFIT_SMB ? HA_FINDING_WARNING : HA_FINDING_NOTE,
+        assert_concern(concerns->pdata[0],
+            rows[i].local == HA_LOCKS_UNFIT_SMB    ? HA_FINDING_WARNING
+            : rows[i].local == HA_LOCKS_BROKEN_DLM ? HA_FINDING_ERROR
+                                                   : HA_FINDING_NOTE,
             rows[i].text, rows[i].remedy);
     }
 }

@@ -7,7 +7,11 @@
 
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
+#include "agent/base/io_run.h"
 #include "agent/io/host/io_nfs.h"
+#include "agent/mount/io_mount_dlm.h"
+
+#include <unistd.h>
 
 #define NFS(point, type, options)                                                                                      \
     "device nas:/export mounted on " point " with fstype " type " statvers=1.1\n"                                      \
@@ -68,6 +72,7 @@ static void other_shared_mounts_say_how_they_lock(void **state)
     static const struct {
         const char *type, *options;
         gint64 local; /* -1: no fact */
+        gboolean broken_dlm;
     } rows[] = {
         {"ceph", "rw,name=hosts", 0},
         {"gfs2", "rw,relatime", 0},
@@ -77,6 +82,10 @@ static void other_shared_mounts_say_how_they_lock(void **state)
         {"cifs", "rw,vers=3.1.1,hard,nobrl", HA_LOCKS_LOCAL},
         {"cifs", "rw,vers=3.1.1,soft,nobrl", HA_LOCKS_UNFIT_SMB},
         {"smb3", "rw,vers=3.1.1,hard", HA_LOCKS_UNFIT_SMB},
+        {"gfs2", "rw,rgrplvb", HA_LOCKS_BROKEN_DLM, TRUE},
+        {"ocfs2", "rw,cluster_stack=pcmk", HA_LOCKS_BROKEN_DLM, TRUE},
+        {"ocfs2", "rw,heartbeat=local", HA_LOCKS_LOCAL, TRUE},
+        {"ceph", "rw", HA_LOCKS_SHARED, TRUE},
         {"xfs", "rw", -1},
         {"autofs", "rw", -1},
     };
@@ -88,7 +97,7 @@ static void other_shared_mounts_say_how_they_lock(void **state)
         g_autofree char *mounts = g_strdup_printf("x /srv/my\\040vms %s %s 0 0\n", rows[i].type, rows[i].options);
         g_autoptr(GPtrArray) facts = ha_facts_new();
 
-        io_nfs_find(places, &(IoNfsHost){stats, mounts, "node1", ""}, facts);
+        io_nfs_find(places, &(IoNfsHost){stats, mounts, "node1", "", rows[i].broken_dlm}, facts);
         assert_int_equal(facts->len, rows[i].local >= 0);
         if (rows[i].local < 0)
             continue;
@@ -96,6 +105,27 @@ static void other_shared_mounts_say_how_they_lock(void **state)
         assert_string_equal(fact->text, rows[i].type);
         assert_int_equal(fact->value, rows[i].local);
     }
+}
+
+static void dlm_is_broken_if_its_helper_lacks_the_library(void **state)
+{
+    static const char program[] = "\177ELF\0\0libstonithd.so.26\0dlopen";
+    g_autofree char *root = g_dir_make_tmp("hactl-dlm-XXXXXX", NULL);
+    g_autofree char *sbin = g_strconcat(root, "/usr/sbin", NULL),
+                    *lib = g_strconcat(root, "/usr/lib/x86_64-linux-gnu", NULL);
+    g_autofree char *helper = g_strconcat(sbin, "/dlm_stonith", NULL);
+    g_autofree char *wanted = g_strconcat(lib, "/libstonithd.so.26", NULL),
+                    *newer = g_strconcat(lib, "/libstonithd.so.56", NULL);
+
+    assert_int_equal(g_mkdir_with_parents(sbin, 0700) | g_mkdir_with_parents(lib, 0700), 0);
+    assert_false(io_mount_dlm_is_broken(root));
+    assert_true(g_file_set_contents(helper, program, sizeof program, NULL) && g_file_set_contents(newer, "", 0, NULL));
+    assert_true(io_mount_dlm_is_broken(root));
+    assert_int_equal(symlink("libstonithd.so.56", wanted), 0);
+    assert_false(io_mount_dlm_is_broken(root));
+    assert_int_equal(unlink(newer), 0);
+    assert_true(io_mount_dlm_is_broken(root));
+    io_run_free(io_run((const char *const[]){"rm", "-r", root, NULL}, NULL, IO_RUN_QUICK_MS));
 }
 
 static void a_client_is_reported_if_its_lease_can_be_ended(void **state)
@@ -128,6 +158,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_disk_names_its_mount),
         cmocka_unit_test(other_shared_mounts_say_how_they_lock),
+        cmocka_unit_test(dlm_is_broken_if_its_helper_lacks_the_library),
         cmocka_unit_test(a_client_is_reported_if_its_lease_can_be_ended),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
