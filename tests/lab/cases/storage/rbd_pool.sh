@@ -50,7 +50,7 @@ more_boots_wrote() { (($(writing_boots) > $1)); }
 
 part_up() {
     lab down
-    lab up --hosts "$HOSTS" --package "$(package)" --also ceph-mon --also ceph-osd --also ceph-mgr --also virtinst --also cloud-image-utils
+    HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --package "$(package)" --also ceph-mon --also ceph-osd --also ceph-mgr --also virtinst --also cloud-image-utils
     until_true 120 "every hactld reports and one leads" hactl_ready
     expect 0 ceph_up node3 10.73.0.3
     expect 0 hactl group set default only_on=node1,node2 only_on_strength=hard storage_loss_delay_s=20
