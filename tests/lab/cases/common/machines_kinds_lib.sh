@@ -200,6 +200,8 @@ dlm_up() { # PACKAGE: of the file system's tools. Pacemaker starts DLM, so the p
     local host
     for host in $(hosts); do expect 0 on "$host" systemctl mask dlm.service o2cb.service ocfs2.service; done
     install_on_hosts dlm-controld "$1"
+    # dlm_controld gives udev 10 s for the module's devices, which is too little on an emulated host that has just booted.
+    for host in $(hosts); do expect 0 on "$host" sh -c 'echo dlm >/etc/modules-load.d/dlm.conf && sync'; done
     add_clone dlm pacemaker controld
     for host in $(hosts); do until_true 300 "DLM runs on $host" on "$host" dlm_tool status; done
 }
