@@ -333,7 +333,7 @@ part_space() {
     expect 0 hactl volume list
     expect_out "pool fast: .* MiB of .* free"
     refused 5 "not enough space" vm disk add writer 1T
-    expect 0 hactl pool check
+    until_true 120 "pool check finds nothing" hactl pool check # the manager takes a core while it starts
     on node3 systemctl kill --signal KILL mgr
 }
 
