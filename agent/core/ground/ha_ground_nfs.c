@@ -89,7 +89,7 @@ static void judge_mount(
         ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "cluster",
             ha_remedy("mount it with vers=4.2; if the server has only NFSv3, mount it with nolock on every host"),
             "%s uses NFSv3 with network locks: the server keeps the image locks of a failed host until that host has "
-            "booted again, and its VMs cannot start before that",
+            "booted again, and its VMs may have to wait for that",
             mount);
     if (g_strv_contains(words, HA_NFS_LOCAL))
         ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster",
