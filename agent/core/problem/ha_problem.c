@@ -315,7 +315,7 @@ static const HaProblem storage[] = {
         "'stop the VM, then stop the clone' with symmetrical=false; for a file system, 'hactl pool add NAME --clone "
         "CLONE' maintains that. Also reported if such a pool's clone is gone."},
     {"nfs-mount", STATUS | CHECK, 30, "an NFS mount delays or endangers recovery",
-        "A soft mount can corrupt images, and NFSv3 locks keep a failed host's VMs down until that host has booted "
+        "A soft mount can corrupt images, and NFSv3 locks can keep a failed host's VMs down until that host has booted "
         "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and whether recovery has to "
         "wait for the server's lease."},
     {"image-locks", CHECK, 30, "a failover waits for image locks",

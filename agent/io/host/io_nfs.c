@@ -163,7 +163,7 @@ static HaFact *locks_of(const Mount *mount, const IoNfsHost *host)
 {
     g_autofree char *all = all_options_of(mount, host->mounts);
     gboolean local = strstr(all, ",nobrl,") || strstr(all, ",localflocks,") ||
-                     (g_str_equal(mount->type, "ocfs2") && !strstr(all, ",cluster_stack=pcmk,"));
+                     (g_str_equal(mount->type, "ocfs2") && !io_mount_uses_dlm(mount->type, all));
 
     return ha_fact_new(HA_GROUND_LOCKS, mount->point, mount->type,
         io_mount_is_unfit_smb(mount->type, all)                   ? HA_LOCKS_UNFIT_SMB

@@ -80,6 +80,7 @@ part_nfs3() {
     drain_once
     # Debian 13's lockd holds the locks, but answers another host's test of them with "unlocked".
     if ! is_locked_for "$TO" nlm1; then
+        expect 0 on "$TO" qemu-img info "${DISK[nlm1]}/nlm1.qcow2" # not a timeout, and not a missing mount
         expect 0 on storage sh -c 'grep ":$(stat -c %i /srv/nlm/nlm1.qcow2) " /proc/locks'
         say "the server does not show the locks of nlm1 to $TO"
         cut_power
