@@ -261,3 +261,49 @@ void io_child_drop(IoChild *child)
     if (child->overdue) /* it keeps its mount busy */
         kill_child(child);
 }
+
+/* ---- for a caller that waits ---- */
+
+typedef struct {
+    IoChild *child;
+    gpointer result;
+    gsize result_bytes;
+    gboolean over;
+    int error;
+} Answer;
+
+static void on_answered(gconstpointer result, gpointer data)
+{
+    Answer *answer = data;
+
+    if (result)
+        memcpy(answer->result, result, answer->result_bytes);
+    answer->error = result ? 0 : EIO;
+    answer->over = TRUE;
+}
+
+static void on_unanswered(gpointer data)
+{
+    Answer *answer = data;
+
+    io_child_drop(answer->child); /* so that its return is not reported */
+    answer->error = ETIMEDOUT;
+    answer->over = TRUE;
+}
+
+int io_child_await(
+    IoChildWork work, gconstpointer input, gsize input_bytes, gpointer ret_result, gsize result_bytes, gint64 until_us)
+{
+    static const IoChildHandler handler = {on_answered, on_unanswered, NULL};
+    gint64 left_ms = (until_us - g_get_monotonic_time()) / 1000;
+    Answer answer = {.result = ret_result, .result_bytes = result_bytes};
+
+    if (left_ms <= 0)
+        return ETIMEDOUT;
+    answer.child = io_child_begin(work, input, input_bytes, result_bytes, (guint)left_ms, &handler, &answer, NULL);
+    if (!answer.child)
+        return EAGAIN;
+    while (!answer.over)
+        g_main_context_iteration(NULL, TRUE);
+    return answer.error;
+}

@@ -46,4 +46,9 @@ void io_child_allow_late(IoChild *child, guint late_ms);
 /** io_child_drop - no callback any more; the work is done, or hangs on. @child: nullable. */
 void io_child_drop(IoChild *child);
 
+/** io_child_await - begin, and run the default main context until the answer is there. @until_us: monotonic.
+ * Returns: 0 and @ret_result; else ETIMEDOUT, EAGAIN (no process) or EIO (the child has died). */
+int io_child_await(
+    IoChildWork work, gconstpointer input, gsize input_bytes, gpointer ret_result, gsize result_bytes, gint64 until_us);
+
 #endif

@@ -18,6 +18,7 @@ static const struct {
     [IO_CHILD_LOCK] = {io_lock_work, sizeof(IoLockWork), sizeof(IoLockFound)},
     [IO_CHILD_OWNER] = {io_owner_work, sizeof(IoLockWork), sizeof(IoOwnerFound)},
     [IO_CHILD_RADOS] = {io_rados_work, sizeof(IoRadosWork), sizeof(IoRadosFound)},
+    [IO_CHILD_STALE] = {io_stale_work, sizeof(IoStaleWork), sizeof(gboolean)},
 };
 
 int main(int argc, char **argv)

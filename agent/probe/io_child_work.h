@@ -14,6 +14,7 @@
 #include "agent/probe/io_look_work.h"
 #include "agent/probe/io_owner_work.h"
 #include "agent/probe/io_rados_work.h"
+#include "agent/probe/io_stale_work.h"
 
 typedef enum {
     IO_CHILD_LOOK,  /* IoLookWork, IoLookFound */
@@ -22,6 +23,7 @@ typedef enum {
     IO_CHILD_LOCK,  /* IoLockWork, IoLockFound */
     IO_CHILD_OWNER, /* IoLockWork, IoOwnerFound */
     IO_CHILD_RADOS, /* IoRadosWork, IoRadosFound */
+    IO_CHILD_STALE, /* IoStaleWork, gboolean */
     IO_CHILD_WORKS
 } IoChildWork;
 
@@ -32,6 +34,7 @@ typedef union {
     IoLockFound lock;
     IoOwnerFound owner;
     IoRadosFound rados;
+    gboolean stale;
 } IoChildResult;
 
 typedef struct {
@@ -41,6 +44,7 @@ typedef struct {
         IoBeatWork beat;
         IoLockWork lock;
         IoRadosWork rados;
+        IoStaleWork stale;
     } input; /* as long as the work's is */
 } IoChildQuestion;
 

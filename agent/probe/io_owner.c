@@ -21,46 +21,14 @@ typedef struct {
 
 /* ---- one file ---- */
 
-typedef struct {
-    IoChild *child;
-    gboolean over;
-    IoOwnerFound found;
-} Answer;
-
-static void on_done(gconstpointer result, gpointer data)
-{
-    Answer *answer = data;
-
-    answer->found = result ? *(const IoOwnerFound *)result : (IoOwnerFound){.error = EIO};
-    answer->over = TRUE;
-}
-
-static void on_overdue(gpointer data)
-{
-    Answer *answer = data;
-
-    io_child_drop(answer->child); /* so that its return is not reported */
-    answer->found.error = ETIMEDOUT;
-    answer->over = TRUE;
-}
-
 static IoOwnerFound ask(const Take *take, const char *path, gboolean top, gboolean qcow2)
 {
-    static const IoChildHandler handler = {on_done, on_overdue, NULL};
     IoLockWork work = {.use = top ? IO_LOCK_WRITES : IO_LOCK_READS, .find_backing = (guint32)qcow2};
-    gint64 left_ms = (take->until_us - g_get_monotonic_time()) / 1000;
-    Answer answer = {0};
+    IoOwnerFound found = {0};
 
-    if (left_ms <= 0)
-        return (IoOwnerFound){.error = ETIMEDOUT};
     g_strlcpy(work.path, path, sizeof work.path);
-    answer.child = io_child_begin(
-        IO_CHILD_OWNER, &work, sizeof work, sizeof(IoOwnerFound), (guint)left_ms, &handler, &answer, NULL);
-    if (!answer.child)
-        return (IoOwnerFound){.error = EAGAIN};
-    while (!answer.over)
-        g_main_context_iteration(NULL, TRUE);
-    return answer.found;
+    int error = io_child_await(IO_CHILD_OWNER, &work, sizeof work, &found, sizeof found, take->until_us);
+    return error ? (IoOwnerFound){.error = error} : found;
 }
 
 static gboolean leave(Take *take, const char *path, const char *why)

@@ -143,6 +143,17 @@ char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gbo
     return value;
 }
 
+gboolean ra_cib_group_meta(const char *resource, const char *name, gint64 timeout_ms, char **ret_value)
+{
+    g_autofree char *primitive = ra_cib_primitive_path(resource);
+    g_autofree char *path = g_strdup_printf("/cib/configuration/resources/template[@id=%s/@template]", primitive);
+    g_autoptr(xmlDoc) cib = ra_cib_read(path, timeout_ms);
+    const xmlNode *template = io_xml_path(io_xml_root(cib), "configuration", "resources", "template", NULL);
+
+    *ret_value = g_strdup(io_xml_value(template, "meta_attributes", name));
+    return cib != NULL;
+}
+
 xmlDoc *ra_cib_read_primitive(const char *resource, gint64 timeout_ms)
 {
     g_autofree char *path = ra_cib_primitive_path(resource);

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/vm/ra_actions.h"
 
+#include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_guest_watch.h"
+#include "agent/probe/io_stale.h"
 #include "resource-agents/common/ra_checkpoints.h"
+#include "resource-agents/common/ra_cib.h"
 #include "resource-agents/common/ra_hang.h"
 #include "resource-agents/common/ra_local.h"
 #include "resource-agents/common/ra_mover.h"
@@ -19,6 +22,7 @@
 #define ORPHAN_GRACE_MS 2000
 #define SETTLE_MS 5000
 #define EXIT_MS 10000
+#define STALE_MS 5000
 
 static void remember(const RaEnv *env, const char *uuid)
 {
@@ -93,6 +97,34 @@ static gboolean is_ward(const RaEnv *env)
     return text && ha_guest_watch_is_ward(text, g_get_monotonic_time() / 1000, env->vm);
 }
 
+static gboolean may_restart(const RaEnv *env)
+{
+    HaOnStorageLoss policy = HA_STORAGE_RESTART;
+    g_autofree char *word = NULL;
+
+    if (!ra_cib_group_meta(env->resource, "hactl-on-storage-loss", ra_env_left_ms(env->end_us) / 4, &word))
+        return FALSE;
+    ha_on_storage_loss_parse(word, &policy);
+    return policy != HA_STORAGE_WAIT;
+}
+
+/* Where the storage is back the guest goes on; where it is not, QEMU pauses it again, and no harm is done. But a
+ * descriptor that has become unusable stays so. The leader's rule for lost storage does not see that: the pool works.
+ */
+static RaExit resume_or_fail(const RaEnv *env, MigHost *host, const char *uuid)
+{
+    gint64 until_us = g_get_monotonic_time() + MIN(STALE_MS, ra_env_left_ms(env->end_us) / 4) * (gint64)1000;
+    pid_t pid = 0;
+    g_autofree char *stale = find_qemu(env, uuid, &pid) == RA_QEMU_ALIVE ? io_stale_find(pid, until_us) : NULL;
+
+    if (!stale) {
+        mig_host_resume(host, env->vm, MIG_HOST_CALL_MS, NULL);
+        return RA_OK;
+    }
+    ra_exit_reason("QEMU can no longer use its image, as after a lost NFS lock: %s", stale);
+    return may_restart(env) ? RA_ERR_GENERIC : RA_OK;
+}
+
 static RaExit judge_present(const RaEnv *env, MigHost *host, const MigLook *look)
 {
     const char *note = NULL;
@@ -110,9 +142,8 @@ static RaExit judge_present(const RaEnv *env, MigHost *host, const MigLook *look
         ra_checkpoints_restore(env, host);
     if (state == RA_STATE_IO_ERROR && !env->probe)
         ra_owner_mend(env);
-    /* Where the storage is back the guest goes on; where it is not, QEMU pauses it again, and no harm is done. */
     if (state == RA_STATE_IO_ERROR && env->on_io_error == RA_IO_RESUME && !env->probe)
-        mig_host_resume(host, env->vm, MIG_HOST_CALL_MS, NULL);
+        return resume_or_fail(env, host, look->uuid);
     return code;
 }
 

@@ -292,7 +292,9 @@ static void check_vm_state(const Hactl__View *view, const Hactl__ViewVm *vm, GPt
     switch ((HaVmState)vm->state) {
     case HA_VM_IO_ERROR:
         ha_finding_add(problems, "vm-io-error", HA_FINDING_ERROR, vm->name,
-            ha_remedy("restore the VM's storage, then run `hactl vm resume {}`"), "paused on an I/O error%s", where);
+            ha_remedy("restore the VM's storage, then run `hactl vm resume {}`; if it pauses again although the "
+                      "storage works, run `hactl vm restart {} --force`"),
+            "paused on an I/O error%s", where);
         break;
     case HA_VM_CRASHED:
         ha_finding_add(problems, "vm-crashed", HA_FINDING_ERROR, vm->name,

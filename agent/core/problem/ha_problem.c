@@ -299,7 +299,8 @@ static const HaProblem storage[] = {
         "If a copy, merge or backup only saturates the storage, the VM waits for as long as data still moves."},
     {"vm-io-error", STATUS, 0, "a VM is paused on an I/O error",
         "QEMU paused the guest because its storage failed or is full. Restore the storage, then run 'hactl vm resume "
-        "VM'."},
+        "VM'. A VM whose host has lost its NFS locks cannot be resumed. It is restarted, unless its group has "
+        "on_storage_loss=wait."},
     {"disk-shared", STATUS, 0, "two VMs use the same disk",
         "A VM writes to a disk that another VM also uses, which corrupts it. Stop one of them, and give it its own "
         "disk with 'hactl vm edit VM'."},

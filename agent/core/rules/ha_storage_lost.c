@@ -356,8 +356,8 @@ static void say_why_not(
 {
     g_autofree char *refused = ha_candidates_refused(candidates);
     if (!reached_anywhere(pass->core->view, lost->key))
-        say_once(pass, mark, node,
-            g_strdup_printf("no host can access storage %s: the VM will continue when the storage is back", lost->key));
+        say_once(
+            pass, mark, node, g_strdup_printf("no host can access storage %s: the VM is waiting for it", lost->key));
     else
         say_once(pass, mark, node,
             g_strdup_printf(

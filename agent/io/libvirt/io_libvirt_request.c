@@ -134,7 +134,8 @@ static void go_on(const Input *input, virDomainPtr domain, Output *output)
         fail(output, input, "resuming");
     else if (stops_again(domain))
         g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_FAILED,
-            "%s resumed, but paused again with an I/O error; restore its storage first (see 'hactl pool check')",
+            "%s resumed, but paused again with an I/O error; restore its storage first (see 'hactl pool check'), "
+            "or if the storage works, restart the VM with --force",
             input->vm);
 }
 

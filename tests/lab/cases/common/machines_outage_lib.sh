@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The parts `nas_reboot`, `nas_grace` and `nas_late` of machines.sh: the NFS server goes away for all hosts, and comes back.
+# The parts `nas_reboot`, `nas_grace`, `nas_late` and `lost_locks` of machines.sh: the NFS server goes away for all hosts, and comes back.
 # shellcheck disable=SC2016,SC2034 # scripts for the machines are in single quotes; machines.sh reads the variables
 
 OUTAGE_S=200 # by then the clients' pauses between their attempts have stopped growing
@@ -90,5 +90,32 @@ part_nas_late() {
     until_true 600 "$FROM is $LATE_S s late" has_lasted "$healed" "$((LATE_S + $(seconds_since "$healed")))"
     lab heal "$FROM"
     await_writes "$(lab ticks now)" "$FROM had its network back"
+    # It has missed the grace period. NFSv4 then fails the requests under a lost lock, and NFSv3 does not.
+    expect 0 on "$FROM" sh -c 'dmesg | grep "lost [0-9]* locks"'
+    BOOTS[nfs1]=$((BOOTS[nfs1] + 1))
+    assert_untouched
+}
+
+is_paused() { [[ $(on "$FROM" virsh domstate nfs1 --reason) == *'I/O error'* ]]; }
+failures_since_first_event() { events_since "$FIRST_EVENT" | jq -r '.[].sentence' | grep 'lost NFS lock: /srv/vms/nfs1'; }
+part_lost_locks() {
+    local paused
+    begin nfs1
+    FENCINGS=$(fencings)
+    expect 0 hactl group set default on_storage_loss=wait
+    expect 0 on storage sh -ec 'echo expire >"$(dirname "$(grep -l "^name: .*$1" /proc/fs/nfsd/clients/*/info)")/ctl"' - "$FROM"
+    until_true 300 "nfs1 is paused" is_paused
+    paused=$(lab ticks now)
+    until_true 120 "several monitor operations have run" has_lasted "$paused" 45
+    is_paused || broken "nfs1 was restarted, although its group is to wait"
+    expect 1 hactl vm resume nfs1
+    expect_err 'restart the VM with --force'
+    expect 0 hactl group set default on_storage_loss=restart
+    paused=$(lab ticks now)
+    until_true 300 "nfs1 has been restarted" restarted nfs1
+    say "nfs1 ran again $(restarted_after_s nfs1 "$paused") s after its group allowed it"
+    until_true 60 "an event gives the reason" failures_since_first_event
+    say "$(failures_since_first_event)"
+    BOOTS[nfs1]=$((BOOTS[nfs1] + 1))
     assert_untouched
 }
