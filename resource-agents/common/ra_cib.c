@@ -2,6 +2,7 @@
 #include "resource-agents/common/ra_cib.h"
 
 #include "agent/base/io_run.h"
+#include "agent/core/model/ha_group.h"
 #include "agent/local/io_cib_xml.h"
 
 #include <libxml/xpath.h>
@@ -145,8 +146,13 @@ char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gbo
 
 gboolean ra_cib_group_meta(const char *resource, const char *name, gint64 timeout_ms, char **ret_value)
 {
-    g_autofree char *primitive = ra_cib_primitive_path(resource);
-    g_autofree char *path = g_strdup_printf("/cib/configuration/resources/template[@id=%s/@template]", primitive);
+    g_autofree char *primitive = ra_cib_primitive_path(resource), *id = io_xml_quote(resource);
+    g_autofree char *tag =
+        g_strdup_printf("/cib/configuration/tags/tag[starts-with(@id, 'hactl-vms-') and obj_ref/@id=%s]/@id", id);
+    g_autofree char *path = g_strdup_printf(
+        "/cib/configuration/resources/template[@id=concat('hactl-group-', substring-after(%s, 'hactl-vms-')) or "
+        "not(%s) and (@id=%s/@template or @id='hactl-group-" HA_GROUP_DEFAULT "' and not(%s/@template))]",
+        tag, tag, primitive, primitive);
     g_autoptr(xmlDoc) cib = ra_cib_read(path, timeout_ms);
     const xmlNode *template = io_xml_path(io_xml_root(cib), "configuration", "resources", "template", NULL);
 

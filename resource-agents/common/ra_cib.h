@@ -75,7 +75,7 @@ gint64 ra_cib_watchdog_wait_s(xmlDoc *cib);
  * there was no answer within @timeout_ms. Returns: (transfer full); NULL: it has none, or the CIB can't be had. */
 char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gboolean *ret_late);
 
-/** ra_cib_group_meta - a meta attribute of the resource's template. @ret_value: (transfer full) NULL if there is none.
+/** ra_cib_group_meta - a setting of the VM's group. @ret_value: (transfer full) NULL if there is none.
  * Returns: FALSE when the CIB can't be had. */
 gboolean ra_cib_group_meta(const char *resource, const char *name, gint64 timeout_ms, char **ret_value);
 

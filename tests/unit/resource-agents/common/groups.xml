@@ -9,11 +9,22 @@
         </meta_attributes>
       </template>
       <template id="hactl-group-web" class="ocf" provider="hactl" type="vm"/>
-      <primitive id="db1" template="hactl-group-db"/>
-      <primitive id="web1" template="hactl-group-web"/>
+      <template id="hactl-group-default" class="ocf" provider="hactl" type="vm">
+        <meta_attributes id="hactl-group-default-meta">
+          <nvpair id="hactl-group-default-loss" name="hactl-on-storage-loss" value="fence"/>
+        </meta_attributes>
+      </template>
+      <primitive id="old" template="hactl-group-db"/>
+      <primitive id="db1" class="ocf" provider="hactl" type="vm"/>
+      <primitive id="web1" class="ocf" provider="hactl" type="vm"/>
       <primitive id="plain" class="ocf" provider="hactl" type="vm"/>
     </resources>
     <constraints/>
+    <tags>
+      <tag id="theirs"><obj_ref id="db1"/><obj_ref id="plain"/></tag>
+      <tag id="hactl-vms-db"><obj_ref id="db1"/></tag>
+      <tag id="hactl-vms-web"><obj_ref id="web1"/></tag>
+    </tags>
   </configuration>
   <status/>
 </cib>

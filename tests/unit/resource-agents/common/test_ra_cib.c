@@ -114,16 +114,17 @@ static void cibadmin_is_asked_for_excerpts(void **state G_GNUC_UNUSED)
     g_unsetenv("CIB_file");
 }
 
-static void a_groups_setting_is_read_from_the_template(void **state G_GNUC_UNUSED)
+static void a_groups_setting_is_found_by_tag_or_template(void **state G_GNUC_UNUSED)
 {
-    g_autofree char *set = NULL, *unset = NULL, *no_group = NULL, *no_cib = NULL;
+    static const char *const rows[][2] = {{"db1", "wait"}, {"old", "wait"}, {"web1", NULL}, {"plain", "fence"}};
+    g_autofree char *no_cib = NULL;
 
     g_setenv("CIB_file", HA_SOURCE_DIR "/tests/unit/resource-agents/common/groups.xml", TRUE);
-    assert_true(ra_cib_group_meta("db1", "hactl-on-storage-loss", 60000, &set));
-    assert_string_equal(set, "wait");
-    assert_true(ra_cib_group_meta("web1", "hactl-on-storage-loss", 60000, &unset));
-    assert_true(ra_cib_group_meta("plain", "hactl-on-storage-loss", 60000, &no_group));
-    assert_true(!unset && !no_group);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *value = NULL;
+        assert_true(ra_cib_group_meta(rows[i][0], "hactl-on-storage-loss", 60000, &value));
+        assert_int_equal(g_strcmp0(value, rows[i][1]), 0);
+    }
     g_setenv("CIB_file", HA_SOURCE_DIR "/tests/unit/resource-agents/common/missing.xml", TRUE);
     assert_false(ra_cib_group_meta("db1", "hactl-on-storage-loss", 60000, &no_cib));
     g_unsetenv("CIB_file");
@@ -134,7 +135,7 @@ int main(void)
     const struct CMUnitTest tests[] = {cmocka_unit_test(migrations_on_record),
         cmocka_unit_test(lost_hosts_without_quorum), cmocka_unit_test(a_cluster_that_ignores_quorum),
         cmocka_unit_test(memory_by_an_admins_word), cmocka_unit_test(cibadmin_is_asked_for_excerpts),
-        cmocka_unit_test(a_groups_setting_is_read_from_the_template)};
+        cmocka_unit_test(a_groups_setting_is_found_by_tag_or_template)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
