@@ -1,6 +1,7 @@
 # Units, configuration, completion.
 install(FILES systemd/hactld.service systemd/hactl-handover.service systemd/hactl-qdiskd.service
-    systemd/hactl-alertd.service systemd/hactl-certificates.service systemd/hactl-guard.service DESTINATION lib/systemd/system)
+    systemd/hactl-alertd.service systemd/hactl-certificates.service systemd/hactl-guard.service
+    systemd/hactl-backup.service systemd/hactl-backup.timer DESTINATION lib/systemd/system)
 foreach(daemon libvirtd virtproxyd virtqemud)
     install(FILES systemd/libvirtd.service.d/hactl.conf DESTINATION lib/systemd/system/${daemon}.service.d)
 endforeach()
@@ -16,7 +17,7 @@ if(EXISTS /etc/apt) # Debian and its kin: no upgrade restarts the cluster by its
     install(FILES apt/52hactl DESTINATION /etc/apt/apt.conf.d)
     install(FILES needrestart/hactl.conf DESTINATION /etc/needrestart/conf.d)
 endif()
-install(PROGRAMS may-remove load-hook host-update host-off after-pacemaker DESTINATION lib/hactl)
+install(PROGRAMS may-remove load-hook host-update host-off after-pacemaker backup-tool DESTINATION lib/hactl)
 install(PROGRAMS notify/mail notify/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/notify)
 install(PROGRAMS backup-vm DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl)
 install(PROGRAMS nut/shutdown DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/nut)

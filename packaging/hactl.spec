@@ -73,6 +73,8 @@ if [ $1 -eq 0 ]; then /usr/lib/hactl/may-remove || exit 1; fi
 %{_unitdir}/hactl-qdiskd.service
 %{_unitdir}/hactl-alertd.service
 %{_unitdir}/hactl-handover.service
+%{_unitdir}/hactl-backup.service
+%{_unitdir}/hactl-backup.timer
 %{_unitdir}/hactl-certificates.service
 %{_unitdir}/hactl-guard.service
 %{_unitdir}/corosync.service.d

@@ -21,6 +21,12 @@ CliExit cli_error_print(const GError *error)
     return cli_error_exit(error);
 }
 
+void cli_error_entitle(GError **error, const char *title)
+{
+    if (*error && !g_str_has_prefix((*error)->message, title))
+        g_prefix_error(error, "%s: ", title);
+}
+
 void cli_error_warn(const char *what, const char *warning)
 {
     g_autofree char *message = cli_format_clean(warning);

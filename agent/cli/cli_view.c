@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/cli_view.h"
 
+#include "agent/core/util/ha_sorted.h"
 #include "agent/cli/cli_error.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/problem/ha_problem.h"
@@ -191,4 +192,13 @@ void cli_view_concern(const Hactl__Concern *concern, GPtrArray *findings)
         finding->commands = g_ptr_array_new_with_free_func(g_free);
     for (gsize i = 0; i < concern->n_commands; i++)
         g_ptr_array_add(finding->commands, g_strdup(concern->commands[i]));
+}
+
+HaConfig *cli_view_settings(const Hactl__View *view)
+{
+    HaConfig *config = ha_config_new();
+    for (gsize i = 0; i < view->n_settings; i++)
+        ha_config_add_setting(config->properties, view->settings[i]->name, view->settings[i]->value);
+    ha_sorted_sort(config->properties);
+    return config;
 }

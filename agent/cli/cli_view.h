@@ -16,6 +16,9 @@
 const Hactl__ViewNode *cli_view_node(const Hactl__View *view, const char *name);
 const Hactl__ViewVm *cli_view_vm(const Hactl__View *view, const char *name);
 
+/** cli_view_settings - Returns: (transfer full) a configuration that has only the cluster properties. */
+HaConfig *cli_view_settings(const Hactl__View *view);
+
 /** cli_view_dc - Returns: borrowed node name, NULL when unknown. */
 const char *cli_view_dc(const Hactl__View *view);
 

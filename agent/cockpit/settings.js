@@ -4,9 +4,42 @@ import { _, number } from "./words.js";
 
 /* What a new group has (agent/core/model/ha_group.c), as it is typed after "KEY=". A test compares them with hactl's. */
 export const DEFAULTS = {
-    tier: "3", restarts: "2", restart_window_s: "600", evacuation: "live", affinity: "none", affinity_strength: "soft", apart_by: "host", only_on: "", only_on_strength: "soft", prefer: "", prefer_site: "",
-    prefer_strength: "soft", failback: "no", failback_delay_s: "300", after: "", ready: "started", ready_port: "0", ready_delay_s: "0", migration: "default", alert: "evacuate", balance: "auto", on_shutdown: "restart", on_storage_loss: "restart",
-    storage_loss_delay_s: "30", start_s: "120", shutdown_s: "280", health: "", health_delay_s: "120", health_every_s: "10", health_misses: "3", on_unhealthy: "report", health_restarts: "3", health_window_s: "86400", health_dump: "no",
+    tier : "3",
+    restarts : "2",
+    restart_window_s : "600",
+    evacuation : "live",
+    affinity : "none",
+    affinity_strength : "soft",
+    apart_by : "host",
+    only_on : "",
+    only_on_strength : "soft",
+    prefer : "",
+    prefer_site : "",
+    prefer_strength : "soft",
+    failback : "no",
+    failback_delay_s : "300",
+    after : "",
+    ready : "started",
+    ready_port : "0",
+    ready_delay_s : "0",
+    migration : "default",
+    alert : "evacuate",
+    balance : "auto",
+    on_shutdown : "restart",
+    on_storage_loss : "restart",
+    storage_loss_delay_s : "30",
+    start_s : "120",
+    shutdown_s : "280",
+    health : "",
+    health_delay_s : "120",
+    health_every_s : "10",
+    health_misses : "3",
+    on_unhealthy : "report",
+    health_restarts : "3",
+    health_window_s : "86400",
+    health_dump : "no",
+    backup_every_h : "0",
+    backup_keep : "0",
 };
 
 /* A group of the status in the same form. */
@@ -63,6 +96,10 @@ export const sections = () => [
         { key: "health_restarts", label: _("Maximum restarts"), when: restarted },
         { key: "health_window_s", label: _("Period for these restarts"), when: restarted },
         { key: "health_dump", label: _("Memory dump before a restart"), choices: { no: _("no"), yes: _("yes") }, when: restarted },
+    ]],
+    [_("Backups"), [
+        { key: "backup_every_h", label: _("Hours between backups"), help: _("0 means never.") },
+        { key: "backup_keep", label: _("Full backups to keep"), help: _("0 means all.") },
     ]],
 ];
 

@@ -34,16 +34,6 @@ static WireResult *fetch_view(const CliRun *run, GError **error)
     return result && has_settings(result->view, run->verb->name, error) ? g_steal_pointer(&result) : NULL;
 }
 
-/* Returns: (transfer full) a configuration that has only the settings. */
-static HaConfig *settings_of(const Hactl__View *view)
-{
-    HaConfig *config = ha_config_new();
-    for (gsize i = 0; i < view->n_settings; i++)
-        ha_config_add_setting(config->properties, view->settings[i]->name, view->settings[i]->value);
-    ha_sorted_sort(config->properties);
-    return config;
-}
-
 static char *find_name(const CliRun *run, const char *typed, const HaConfig *strays, GError **error)
 {
     g_autofree char *why = NULL;
@@ -110,7 +100,7 @@ static CliExit cmd_config_list(CliRun *run, GError **error)
     g_autoptr(WireResult) result = fetch_view(run, error);
     if (!result)
         return CLI_EXIT_FAILED;
-    g_autoptr(HaConfig) config = settings_of(result->view);
+    g_autoptr(HaConfig) config = cli_view_settings(result->view);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     for (HaOption option = 0; option < HA_OPTIONS; option++)
         g_ptr_array_add(names, g_strdup(ha_option_name(option)));
@@ -140,7 +130,7 @@ static void print_value(const CliRun *run, const HaConfig *config, const char *n
 static CliExit cmd_config_get(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = fetch_view(run, error);
-    g_autoptr(HaConfig) config = result ? settings_of(result->view) : NULL;
+    g_autoptr(HaConfig) config = result ? cli_view_settings(result->view) : NULL;
     g_autofree char *name = config ? find_name(run, run->options.args[0], config, error) : NULL;
     if (!name)
         return CLI_EXIT_FAILED;
@@ -190,7 +180,7 @@ static void print_change(const CliRun *run, const char *name, const char *before
 /* @value: NULL unsets. */
 static CliExit change(const CliRun *run, const Hactl__View *view, char *name, char *value, GError **error)
 {
-    g_autoptr(HaConfig) config = settings_of(view);
+    g_autoptr(HaConfig) config = cli_view_settings(view);
     g_autofree char *title = g_strdup_printf("%s %s", run->verb->name, name);
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = value ? HA_REQUEST_CONFIG_SET : HA_REQUEST_CONFIG_UNSET;
@@ -207,8 +197,9 @@ static CliExit change(const CliRun *run, const Hactl__View *view, char *name, ch
 static char *unknown_zone(const char *name, const char *value)
 {
     HaWindow window = {0};
-    if (ha_option_find(name) != HA_OPTION_UPDATE_WINDOW || !ha_window_parse(value, &window) || !*window.zone_name ||
-        io_zone_read(window.zone_name, g_get_real_time() / G_USEC_PER_SEC).n > 0)
+    HaOption option = ha_option_find(name);
+    if ((option != HA_OPTION_UPDATE_WINDOW && option != HA_OPTION_BACKUP_WINDOW) || !ha_window_parse(value, &window) ||
+        !*window.zone_name || io_zone_read(window.zone_name, g_get_real_time() / G_USEC_PER_SEC).n > 0)
         return NULL;
     return g_strdup_printf(
         "this host has no time zone named %s; run 'timedatectl list-timezones' to see the names", window.zone_name);
@@ -237,7 +228,7 @@ static CliExit cmd_config_set(CliRun *run, GError **error)
 static CliExit cmd_config_unset(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = fetch_view(run, error);
-    g_autoptr(HaConfig) config = result ? settings_of(result->view) : NULL;
+    g_autoptr(HaConfig) config = result ? cli_view_settings(result->view) : NULL;
     g_autofree char *name = config ? find_name(run, run->options.args[0], config, error) : NULL;
     return name ? change(run, result->view, name, NULL, error) : CLI_EXIT_FAILED;
 }

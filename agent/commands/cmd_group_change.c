@@ -168,6 +168,7 @@ static CliExit cmd_group_remove(CliRun *run, GError **error)
     "  Guest health health=agent,panic,tcp:PORT,http:PORT/PATH health_delay_s=N\n"                                     \
     "               health_every_s=N health_misses=N on_unhealthy=report|restart\n"                                    \
     "               health_restarts=N health_window_s=N health_dump=no|yes\n"                                          \
+    "  Backups      backup_every_h=N backup_keep=N\n"                                                                  \
     "Rules are refused if they contradict each other, if the hosts cannot satisfy them, or if they would "             \
     "move running VMs at once."
 

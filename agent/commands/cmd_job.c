@@ -32,22 +32,6 @@ static HaJob *find(const CliRun *run, GError **error)
     return result ? cli_jobs_find(result->view, run->options.args[0], error) : NULL;
 }
 
-/* Returns: (transfer full) with its log, which is empty for a viewer. */
-static HaJob *fetch_log(const HaJob *job, GError **error)
-{
-    g_autoptr(GError) why = NULL;
-    Hactl__Call call = HACTL__CALL__INIT;
-    call.kind = HACTL__CALL_KIND__CALL_JOB;
-    call.job = job->id;
-    g_autoptr(WireResult) result =
-        job->log_lines ? cli_client_call(&call, "reading the job's log", CLI_CALL_TIMEOUT_MS, &why) : NULL;
-    if (why && cli_error_exit(why) != CLI_EXIT_PERMISSION) {
-        g_propagate_error(error, g_steal_pointer(&why));
-        return NULL;
-    }
-    return result && result->job ? wire_record_read(&wire_job, result->job) : ha_record_copy(&ha_job_record, job);
-}
-
 static CliExit cmd_job_list(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(run->verb->name, error);
@@ -109,7 +93,7 @@ static void print_job(const HaJob *job, const GPtrArray *log)
 
 static CliExit cmd_job_show(CliRun *run, GError **error)
 {
-    g_autoptr(HaJob) job = find(run, error), logged = job ? fetch_log(job, error) : NULL;
+    g_autoptr(HaJob) job = find(run, error), logged = job ? cli_job_fetch_log(job, error) : NULL;
     if (!logged)
         return CLI_EXIT_FAILED;
     (run->options.json ? print_json : print_job)(job, logged->log);
@@ -128,7 +112,7 @@ typedef struct {
 static void print_news(const HaJob *job, gpointer data)
 {
     Printed *printed = data;
-    g_autoptr(HaJob) logged = job->log_lines != printed->lines ? fetch_log(job, NULL) : NULL;
+    g_autoptr(HaJob) logged = job->log_lines != printed->lines ? cli_job_fetch_log(job, NULL) : NULL;
     for (guint i = 0; logged && i < logged->log->len; i++)
         if (logged->log_lines - logged->log->len + i >= printed->lines)
             cli_screen_replay(logged->log->pdata[i]);

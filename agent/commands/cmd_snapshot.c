@@ -22,7 +22,6 @@
 
 #define TASK_S 30U
 #define AGAIN_MS 1000
-#define RECORD_POLL_US 100000
 #define SILENT_MS 40000 /* without a sign of life for so long, the work counts as interrupted */
 
 /* ---- waiting ---- */
@@ -103,18 +102,6 @@ static gboolean follow_job(const CliRun *run, const char *id, GError **error)
     return *error == NULL;
 }
 
-/* So that the ID can be used at once. */
-static gboolean await_record(const char *id, const char *title, GError **error)
-{
-    for (gint64 until_ms = cli_interrupt_now_ms() + SILENT_MS;; g_usleep(RECORD_POLL_US)) {
-        gboolean last = cli_interrupt_now_ms() >= until_ms;
-        g_autoptr(WireResult) result = cli_client_view(title, error);
-        g_autoptr(HaJob) job = result ? cli_jobs_find(result->view, id, last ? error : NULL) : NULL;
-        if (job || !result || last)
-            return job != NULL;
-    }
-}
-
 static CliExit conclude(const CliRun *run, const CliSnapshotOrder *order, const CliSnapshotState *end, GError **error)
 {
     g_auto(GStrv) remarks = g_strsplit(end->remarks ? end->remarks : "", "\n", -1);
@@ -146,7 +133,8 @@ static CliExit carry_out(const CliRun *run, const CliSnapshotOrder *order, GErro
     const char *node = vm->state != HA_VM_ABSENT && vm->node ? vm->node : result->view->self;
     g_autofree char *id = NULL;
     if (!cli_remote_run(order->title, node, "snapshot-start", input, TASK_S, &id, error) ||
-        (*id && !(run->options.wait ? follow_job(run, id, error) : await_record(id, order->title, error))))
+        (*id && !(run->options.wait ? follow_job(run, id, error)
+                                    : cli_job_await_record(id, SILENT_MS, order->title, error))))
         return CLI_EXIT_FAILED;
     if (*id && !run->options.wait) {
         job_print_started(id, run->options.json);

@@ -22,6 +22,7 @@ ROW(ST_DISK_COPIES, ST_LIB, "disks", "hactl, hactld", "hactl, hactld", "one stor
 ROW(ST_CARRIED, ST_LIB, "carried", "agent", "agent, hactl", "until the old copy is deleted")
 ROW(ST_ARRIVED, ST_LIB, "arrived", "agent", "agent", "until replaced")
 ROW(ST_IMPORT, ST_LIB, "import", "hactl", "hactl", "one import")
+ROW(ST_BACKUPS, ST_LIB, "backups", "hactl", "hactld, hactl", "until replaced")
 ROW(ST_JOBS, ST_LIB, "jobs", "hactld", "hactld, hactl", "until 100 later jobs have ended")
 
 ROW(ST_SOCKET, ST_RUN, "hactld.sock", "hactld", "hactl, hook", "while hactld runs")

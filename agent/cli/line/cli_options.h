@@ -101,6 +101,7 @@ typedef struct {
     gboolean suspend_rules;
     gint64 within_s; /* a duration; 0: not given */
     gboolean cancel, resume;
+    gboolean full, due;
     char *nfs, *dir, *lvm, *clone, *rbd;                  /* nullable: of a pool */
     char *ceph_conf, *ceph_keyring;                       /* nullable */
     char *mount_options, *mount_path;                     /* nullable */

@@ -52,8 +52,8 @@ static const HaField group_fields[] = {
         .max = HA_STORAGE_DELAY_MAX_S, .doc = "how long a pool has to be lost before on_storage_loss acts"},
     {HA_AT(HaGroup, start_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_START_MIN_S, .max = HA_START_MAX_S,
         .doc = "how long a host may take to start a VM before the start fails"},
-    {HA_AT(HaGroup, shutdown_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_SHUTDOWN_MIN_S,
-        .max = HA_SHUTDOWN_MAX_S, .doc = "how long a guest may take to shut down before it is powered off"},
+    {HA_AT(HaGroup, shutdown_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_SHUTDOWN_MIN_S, .max = HA_SHUTDOWN_MAX_S,
+        .doc = "how long a guest may take to shut down before it is powered off"},
     {HA_AT(HaGroup, health), HA_FIELD_PROBE, HA_FIELD_EXACT, .list = HA_PROBES_MAX, .doc = "guest health probes"},
     {HA_AT(HaGroup, health_delay_s), HA_FIELD_NUMBER, .max = HA_HEALTH_DELAY_MAX_S, .doc = "grace period at start"},
     {HA_AT(HaGroup, health_every_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_HEALTH_EVERY_MIN_S,
@@ -68,6 +68,10 @@ static const HaField group_fields[] = {
         .max = HA_HEALTH_WINDOW_MAX_S, .doc = "the period for health_restarts"},
     {HA_AT(HaGroup, health_dump), HA_FIELD_WORD, .end = HA_HEALTH_DUMPS, .word = ha_health_dump_word,
         .doc = "whether the guest's memory is dumped before a restart"},
+    {HA_AT(HaGroup, backup_every_h), HA_FIELD_NUMBER, .max = HA_BACKUP_EVERY_MAX_H,
+        .doc = "hours between a VM's scheduled backups; 0: none"},
+    {HA_AT(HaGroup, backup_keep), HA_FIELD_NUMBER, .max = HA_BACKUP_KEEP_MAX,
+        .doc = "how many full backups are kept, with their incremental ones; 0: all"},
     {NULL},
 };
 const HaRecord ha_group_record = {group_fields, sizeof(HaGroup), (GDestroyNotify)ha_group_free};

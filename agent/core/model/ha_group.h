@@ -87,6 +87,9 @@ typedef enum {
     HA_ON_SHUTDOWNS
 } HaOnShutdown;
 
+#define HA_BACKUP_EVERY_MAX_H 8760U
+#define HA_BACKUP_KEEP_MAX 1000U
+
 /* For how long a pool is lost before on_storage_loss acts. It takes up to 20 s to find out that a VM hangs. */
 #define HA_STORAGE_DELAY_DEFAULT_S 30u
 #define HA_STORAGE_DELAY_MIN_S 20u
@@ -159,6 +162,8 @@ typedef struct {
     HaOnUnhealthy on_unhealthy;
     guint32 health_restarts, health_window_s; /* at most so many within so long */
     HaHealthDump health_dump;
+    guint32 backup_every_h; /* 0: never */
+    guint32 backup_keep;    /* chains; 0: all */
 } HaGroup;
 
 extern const HaRecord ha_group_record;

@@ -74,6 +74,11 @@ static gboolean read_window(const char *text, guint64 *value)
     return ha_window_parse(text, &window);
 }
 
+static gboolean read_directory(const char *text, guint64 *value)
+{
+    return *text == '/' || ha_typed_never(text);
+}
+
 static gboolean read_yes(const char *text, guint64 *value)
 {
     gboolean yes;
@@ -310,6 +315,15 @@ static const Row rows[HA_OPTIONS] = {
     [HA_OPTION_MOVES] = {"hactl-moves", read_mover, HA_OPTION_MOVES_HACTL, HA_OPTION_MOVES_HACTL,
         "hactl migrates VMs itself", "hactl", "hactl or pacemaker",
         .meaning = "Whether hactl or Pacemaker runs live migrations", .unset = "hactl", .words = movers},
+    [HA_OPTION_BACKUP_DIR] = {"hactl-backup-dir", read_directory, 0, 0, "no backups are made", "/srv/backup",
+        "an absolute path, or none", .meaning = "The shared directory for the backups of VMs", .unset = "none",
+        .write = write_text},
+    [HA_OPTION_BACKUP_WINDOW] = {"hactl-backup-window", read_window, 0, 0, "scheduled backups begin at any time",
+        "01:00-05:00",
+        "days and hours, separated by semicolons and followed by a time zone such as Europe/Berlin if not UTC, or "
+        "none",
+        .meaning = "The hours in which scheduled backups begin; none means at any time", .unset = "none",
+        .write = write_text},
     [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
         "a number, or none", .meaning = "The most concurrent migrations per host; -1 leaves hactl's to hactl.conf",
         .unset = "-1", .write = write_limit},
@@ -427,6 +441,22 @@ HaQuiet ha_option_quiet(const HaConfig *config)
     if (text && !ha_quiet_parse(text, &quiet))
         quiet = ha_quiet_always();
     return quiet;
+}
+
+char *ha_option_backup_dir(const HaConfig *config)
+{
+    const char *text = ha_config_find_setting(config->properties, rows[HA_OPTION_BACKUP_DIR].name);
+    g_autofree char *path = text ? ha_typed_clean(text) : NULL;
+    for (gsize len = path ? strlen(path) : 0; len > 1 && path[len - 1] == '/'; len--)
+        path[len - 1] = '\0';
+    return path && *path == '/' ? g_steal_pointer(&path) : NULL;
+}
+
+HaWindow ha_option_backup_window(const HaConfig *config)
+{
+    HaWindow window = {0};
+    ha_window_parse(ha_config_find_setting(config->properties, rows[HA_OPTION_BACKUP_WINDOW].name), &window);
+    return window;
 }
 
 HaWindow ha_option_window(const HaConfig *config)

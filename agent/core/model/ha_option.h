@@ -31,6 +31,8 @@ typedef enum {
     HA_OPTION_PROBES,              /* hactl-probes: one of the three below */
     HA_OPTION_NFS_RELEASE,         /* hactl-nfs-release: 1 or 0 */
     HA_OPTION_MOVES,               /* hactl-moves: one of the two below */
+    HA_OPTION_BACKUP_DIR,          /* hactl-backup-dir: ha_option_backup_dir() */
+    HA_OPTION_BACKUP_WINDOW,       /* hactl-backup-window: ha_option_backup_window() */
     HA_OPTION_MIGRATION_LIMIT,     /* Pacemaker's, from here on: 0 not set, or no limit */
     HA_OPTION_STONITH_ENABLED,
     HA_OPTION_MAINTENANCE_MODE,
@@ -94,6 +96,12 @@ HaQuiet ha_option_quiet(const HaConfig *config);
 /** ha_option_window - when updates may run; never where it can't be read, or is not set. It
  * borrows its time zone from @config. */
 HaWindow ha_option_window(const HaConfig *config);
+
+/** ha_option_backup_dir - Returns: (transfer full); NULL if it is not set, or is no absolute path. */
+char *ha_option_backup_dir(const HaConfig *config);
+/** ha_option_backup_window - when scheduled backups begin; without parts: at any time. The caller adds its time zone.
+ */
+HaWindow ha_option_backup_window(const HaConfig *config);
 
 /** ha_option_places - directories of hactl-heartbeat. @ret_bad: nullable; (transfer full) the first word that is none,
  * or NULL. Returns: (transfer full) char*, none for "off". */

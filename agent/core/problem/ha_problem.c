@@ -301,6 +301,10 @@ static const HaProblem storage[] = {
         "QEMU paused the guest because its storage failed or is full. Restore the storage, then run 'hactl vm resume "
         "VM'. A VM whose host has lost its NFS locks cannot be resumed. It is restarted, unless its group has "
         "on_storage_loss=wait."},
+    {"backup-overdue", STATUS | CHECK, 30, "a VM's backup is overdue",
+        "The VM's group has backup_every_h, and the VM has no backup, or its last one is too old. This is also "
+        "reported "
+        "for a host on which hactl-backup.timer is off. 'hactl job list' shows the backups that have failed."},
     {"disk-shared", STATUS, 0, "two VMs use the same disk",
         "A VM writes to a disk that another VM also uses, which corrupts it. Stop one of them, and give it its own "
         "disk with 'hactl vm edit VM'."},

@@ -190,6 +190,8 @@ HaGroup *io_cib_group_read(const xmlNode *template)
     read_ready(template, group);
     read_start(template, group);
     read_health(template, group);
+    group->backup_every_h = number(meta(template, "hactl-backup-every"), 0, HA_BACKUP_EVERY_MAX_H);
+    group->backup_keep = number(meta(template, "hactl-backup-keep"), 0, HA_BACKUP_KEEP_MAX);
     ha_evacuation_parse(meta(template, "hactl-evacuation"), &group->evacuation);
     ha_alert_policy_parse(meta(template, "hactl-alert"), &group->alert);
     ha_balance_parse(meta(template, "hactl-balance"), &group->balance);
@@ -317,6 +319,10 @@ static void put_policy(const Writer *to, const HaGroup *group)
         put_number(to, "hactl-storage-loss-delay", group->storage_loss_delay_s);
     put_number(to, "hactl-shutdown", group->shutdown_s);
     put_health(to, group);
+    if (group->backup_every_h || group->backup_keep || meta(to->existing, "hactl-backup-every")) {
+        put_number(to, "hactl-backup-every", group->backup_every_h);
+        put_number(to, "hactl-backup-keep", group->backup_keep);
+    }
     put_sites(to, group);
     put_failback(to, group);
 }

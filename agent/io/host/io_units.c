@@ -2,6 +2,7 @@
 #include "agent/io/host/io_units.h"
 
 #include "agent/base/io_run.h"
+#include "agent/core/storage/ha_backup_due.h"
 
 #include <string.h>
 
@@ -22,6 +23,15 @@ static gboolean has_job(const char *unit)
     return g_regex_match_simple("^Job=[1-9]", unit, G_REGEX_MULTILINE, 0);
 }
 
+static HaFact *inactive(const char *unit)
+{
+    if (!g_str_equal(unit, HA_BACKUP_TIMER))
+        return ha_fact_new(g_str_equal(unit, GUARD) ? "guard" : "handover", unit, NULL, 1);
+    HaFact *fact = ha_fact_new(HA_BACKUP_OVERDUE, unit, NULL, 0);
+    fact->cause = HA_BACKUP_TIMER_OFF;
+    return fact;
+}
+
 void io_units_read(const char *text, gboolean starting, GPtrArray *facts)
 {
     g_auto(GStrv) units = g_strsplit(text, "\n\n", -1);
@@ -32,7 +42,7 @@ void io_units_read(const char *text, gboolean starting, GPtrArray *facts)
             if (stops_all(units[i]))
                 g_ptr_array_add(facts, ha_fact_new("libvirt-guests", NULL, NULL, 1));
         } else if (id && !strstr(units[i], "ActiveState=active") && !(starting && has_job(units[i]))) {
-            g_ptr_array_add(facts, ha_fact_new(g_str_equal(id, GUARD) ? "guard" : "handover", id, NULL, 1));
+            g_ptr_array_add(facts, inactive(id));
         }
     }
 }
@@ -42,7 +52,7 @@ void io_units_look(GPtrArray *facts)
     static gint looked;
     gboolean first = g_atomic_int_compare_and_exchange(&looked, FALSE, TRUE);
     const char *argv[] = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState,Environment,Job",
-        "hactl-handover.service", "virt-guest-shutdown.target", GUESTS, GUARD, NULL};
+        "hactl-handover.service", "virt-guest-shutdown.target", GUESTS, GUARD, HA_BACKUP_TIMER, NULL};
     gboolean systemd = g_file_test("/run/systemd/system", G_FILE_TEST_IS_DIR);
     g_autofree char *out = systemd ? io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
     if (out)

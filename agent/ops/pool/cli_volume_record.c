@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#define RECORD_URI "urn:hactl:volumes:1"
-
 static xmlDoc *parse(GBytes *xml)
 {
     gsize len = 0;
@@ -19,7 +17,7 @@ static xmlDoc *parse(GBytes *xml)
 static xmlNode *find_record(const xmlNode *root)
 {
     xmlNode *node = io_xml_child(io_xml_child(root, "metadata"), NULL);
-    while (node && !(node->ns && xmlStrEqual(node->ns->href, BAD_CAST RECORD_URI)))
+    while (node && !(node->ns && xmlStrEqual(node->ns->href, BAD_CAST CLI_VOLUME_RECORD_URI)))
         node = io_xml_next(node, NULL);
     return node;
 }
@@ -37,7 +35,7 @@ static xmlNode *new_record(xmlNode *root, const char *uuid)
         metadata =
             xmlAddNextSibling(io_xml_child(root, "uuid"), xmlNewDocNode(root->doc, NULL, BAD_CAST "metadata", NULL));
     xmlNode *record = xmlNewChild(metadata, NULL, BAD_CAST "volumes", NULL);
-    xmlSetNs(record, xmlNewNs(record, BAD_CAST RECORD_URI, BAD_CAST "created"));
+    xmlSetNs(record, xmlNewNs(record, BAD_CAST CLI_VOLUME_RECORD_URI, BAD_CAST "created"));
     xmlSetProp(record, BAD_CAST "uuid", BAD_CAST uuid);
     return record;
 }

@@ -10,6 +10,8 @@
 
 #include <glib.h>
 
+#define CLI_VOLUME_RECORD_URI "urn:hactl:volumes:1"
+
 /** cli_volume_record_add - the definition @xml with @path in its record.
  * Returns: (transfer full); @xml itself if it is not a domain with a UUID. */
 GBytes *cli_volume_record_add(GBytes *xml, const char *path);

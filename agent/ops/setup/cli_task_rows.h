@@ -8,6 +8,7 @@
  * in cli_task.h. @input is "" if there is none. The caller gets @output, after whatever the function has printed. Hosts
  * of different versions call each other, so a released task keeps its name, its input and its output.
  */
+ROW("backup-start", cli_task_backup_start)
 ROW("corosync-test", cli_task_corosync_test)
 ROW("disk-users", cli_task_disk_users)
 ROW("job-cancel", cli_task_job_cancel)

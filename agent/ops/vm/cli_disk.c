@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/ops/vm/cli_disk.h"
 
+#include "agent/definition/io_snapshots.h"
+#include "agent/local/io_firmware.h"
+#include "agent/state/st_file.h"
 #include "agent/image/io_trail.h"
 
 #include "agent/ops/setup/cli_setup.h"
 #include "agent/state/st_file.h"
 
 #include <string.h>
+
+#define FIRMWARE_US ((gint64)30 * G_USEC_PER_SEC)
+#define FIRMWARE_POLL_US 100000
 
 WireResult *cli_disk_order(const char *node, const char *const *words, const char *what, GError **error)
 {
@@ -80,4 +86,23 @@ void cli_disk_accept(const char *title, const char *before, GBytes *after)
     g_autoptr(GError) error = NULL;
     if (!cli_disk_record_former(uuid, (const char *const *)entries, &error) || !io_trail_end_all(before, new, &error))
         cli_error_warn(title, error->message);
+}
+
+gboolean cli_disk_restore_firmware(const char *hash, const char *name, GError **error)
+{
+    const char *words[] = {"snapshot-firmware", hash, name, NULL};
+    g_autoptr(WireResult) result = cli_disk_order(NULL, words, "restoring the UEFI variables and TPM state", error);
+    g_auto(GStrv) sent = result && result->answer->text ? g_strsplit(result->answer->text, " ", 2) : NULL;
+    gint64 until_us = g_get_monotonic_time() + FIRMWARE_US;
+
+    if (result == NULL)
+        return FALSE;
+    while (sent && g_strv_length(sent) == 2 && g_get_monotonic_time() < until_us) {
+        g_autoptr(HaFirmware) copy = io_firmware_read(ST_FIRMWARE, sent[0], NULL);
+        if (copy && g_str_equal(copy->hash, sent[1]) && g_str_equal(copy->node, IO_SNAPSHOTS_FIRMWARE_NODE))
+            return TRUE;
+        g_usleep(FIRMWARE_POLL_US);
+    }
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "the UEFI variables and TPM state did not reach the hosts");
+    return FALSE;
 }

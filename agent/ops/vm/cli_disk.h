@@ -18,6 +18,10 @@ gboolean cli_disk_record_former(const char *uuid, const char *const *entries, GE
  * @before, @after: its definitions. */
 void cli_disk_accept(const char *title, const char *before, GBytes *after);
 
+/** cli_disk_restore_firmware - give all hosts the UEFI variables and TPM state of the snapshot @name in the stored
+ * definition @hash. */
+gboolean cli_disk_restore_firmware(const char *hash, const char *name, GError **error);
+
 /** cli_disk_copies - the copies under way, as dk_copy_summary has them, by VM. Returns: (transfer full) DkCopy*. */
 GPtrArray *cli_disk_copies(const char *what, GError **error);
 

@@ -33,7 +33,6 @@
 #define POLL_US 100000UL
 #define SETTLE_S 10U /* for the command before this one to end */
 #define STOP_S 120U
-#define FIRMWARE_US ((gint64)30 * G_USEC_PER_SEC)
 
 typedef struct {
     const CliSnapshotOrder *order;
@@ -105,21 +104,7 @@ static gboolean check(gpointer data, GError **error)
 /* When this host has its copy from the group, all hosts have. */
 static gboolean restore_firmware(gpointer data G_GNUC_UNUSED, const char *hash, const char *name, GError **error)
 {
-    const char *words[] = {"snapshot-firmware", hash, name, NULL};
-    g_autoptr(WireResult) result = cli_disk_order(NULL, words, "restoring the UEFI variables and TPM state", error);
-    g_auto(GStrv) sent = result && result->answer->text ? g_strsplit(result->answer->text, " ", 2) : NULL;
-    gint64 until_us = g_get_monotonic_time() + FIRMWARE_US;
-
-    if (result == NULL)
-        return FALSE;
-    while (sent && g_strv_length(sent) == 2 && g_get_monotonic_time() < until_us) {
-        g_autoptr(HaFirmware) copy = io_firmware_read(ST_FIRMWARE, sent[0], NULL);
-        if (copy && g_str_equal(copy->hash, sent[1]) && g_str_equal(copy->node, IO_SNAPSHOTS_FIRMWARE_NODE))
-            return TRUE;
-        g_usleep(POLL_US);
-    }
-    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "the UEFI variables and TPM state did not reach the hosts");
-    return FALSE;
+    return cli_disk_restore_firmware(hash, name, error);
 }
 
 /* Read-only disks count too. Returns: FALSE if its storage does not respond. */

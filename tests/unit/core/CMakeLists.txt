@@ -136,6 +136,7 @@ ha_unit_test(settings/core_policy ha_core)
 ha_unit_test(settings/core_pool_spec ha_core)
 ha_unit_test(settings/core_setting ha_core)
 
+ha_unit_test(storage/core_backup ha_core)
 ha_unit_test(storage/core_beat ha_core)
 ha_unit_test(storage/core_disk ha_core)
 ha_unit_test(storage/core_disk_host ha_core)

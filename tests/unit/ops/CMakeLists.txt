@@ -1,4 +1,5 @@
 # The tests of agent/ops.
+ha_unit_test(backup/cli_backup_domain ha_commands)
 ha_unit_test(create/cli_create ha_commands)
 
 ha_unit_test(pool/cli_lvm ha_commands)
