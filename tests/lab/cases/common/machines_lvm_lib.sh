@@ -256,4 +256,5 @@ part_lvm() {
     part_lvm_unused
     part_lvm_kill
     part_lvm_power
+    part_lvm_backup
 }

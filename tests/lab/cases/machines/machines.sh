@@ -9,7 +9,7 @@
 #   machines.sh readme                        the README's installation, on machines of its own
 #
 # parts: up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall
-#        nfs3 nas_reboot nas_grace nas_late lost_locks smb cephfs gfs2 ocfs2 watchdog sbd_disk sbd_hosts watchdog_job
+#        nfs3 nas_reboot nas_grace nas_late lost_locks smb cephfs gfs2 ocfs2 backup watchdog sbd_disk sbd_hosts watchdog_job
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/../common/lib.sh"
 
@@ -357,6 +357,7 @@ part_vlan() {
 
 source "$CASES/common/jobs_lib.sh"
 source "$CASES/common/ceph_lib.sh"
+source "$CASES/common/machines_backup_lib.sh"
 source "$CASES/common/machines_kinds_lib.sh"
 source "$CASES/common/machines_lvm_lib.sh"
 source "$CASES/common/machines_nfs_lib.sh"
@@ -369,7 +370,7 @@ source "$CASES/common/machines_weight_lib.sh"
 
 parts=("$@")
 (($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan weight snapshot lvm ganesha firewall
-    nfs3 nas_reboot nas_grace nas_late lost_locks smb cephfs gfs2 ocfs2 watchdog sbd_disk sbd_hosts watchdog_job)
+    nfs3 nas_reboot nas_grace nas_late lost_locks smb cephfs gfs2 ocfs2 backup watchdog sbd_disk sbd_hosts watchdog_job)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -2,7 +2,7 @@
 # An RBD pool on a real Ceph: from `pool add` to a created VM, snapshots, storage moves, a drain, a power cut and lost OSDs.
 # node3 runs Ceph, so the VMs stay on the other two hosts.
 #
-#   rbd_pool.sh [PART...]    parts: up add create import change snapshots killed frozen move failover lost key late space remove leave
+#   rbd_pool.sh [PART...]    parts: up add create import change snapshots killed frozen backup move failover lost key late space remove leave
 #                            Each needs those before it.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-rbd}
 # shellcheck source=tests/lab/cases/common/lib.sh
@@ -233,6 +233,25 @@ part_frozen() {
     expect 0 hactl vm remove agent1 --remove-disks --yes
 }
 
+part_backup() {
+    local state disk
+    on node1 mkdir -p /srv/vms/backup
+    expect 0 hactl config set backup-dir /srv/vms/backup
+    for state in running stopped; do
+        [[ $state == running ]] || expect 0 hactl vm stop writer
+        acknowledged writer >"$WORK/before"
+        expect 0 hactl vm backup writer
+        expect 0 hactl vm restore writer --as copy
+        for disk in vda vdb; do
+            [[ -s $WORK/before && ! $(comm -23 "$WORK/before" <(content "$(image_in_ceph copy "$disk")")) ]] ||
+                broken "$disk of the $state VM's backup lacks acknowledged writes"
+        done
+        expect 0 hactl vm remove copy --remove-disks --yes
+    done
+    expect 0 hactl vm start writer
+    await_writes writer
+}
+
 part_move() {
     local image
     mark_ticks
@@ -356,7 +375,7 @@ part_leave() {
     until_true 60 "node2 has deleted the key" has_no_trace node2
 }
 
-(($#)) || set -- up add create import change snapshots killed frozen move failover lost key late space remove leave
+(($#)) || set -- up add create import change snapshots killed frozen backup move failover lost key late space remove leave
 for part; do
     say "$part"
     "part_$part"
