@@ -4,8 +4,8 @@
 #include "agent/wire/wire_result.h"
 #include "agent/wire/wire_text.h"
 
-/* A group without sites, start_s and failback has the bytes that earlier versions send. HA_FIELD_OPTIONAL would print
- * "host" as null in JSON. */
+/* A group without sites, start_s, failback and backups has the bytes that earlier versions send. HA_FIELD_OPTIONAL
+ * would print "host" as null in JSON. */
 static void put_group(WireArena *arena, gconstpointer object, gpointer out)
 {
     Hactl__Group *message = out;
@@ -13,6 +13,8 @@ static void put_group(WireArena *arena, gconstpointer object, gpointer out)
     message->has_start_s = message->start_s != HA_START_DEFAULT_S;
     message->has_failback = message->failback != HA_FAILBACK_NO;
     message->has_failback_delay_s = message->failback_delay_s != HA_FAILBACK_DELAY_DEFAULT_S;
+    message->has_backup_every_h = message->backup_every_h != 0;
+    message->has_backup_keep = message->backup_keep != 0;
 }
 
 static gboolean check_group(gconstpointer in, GError **error)

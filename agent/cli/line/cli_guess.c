@@ -232,7 +232,6 @@ static const struct {
     {"ip", "libvirt", "virsh domifaddr VM"},
     {"address", "libvirt", "virsh domifaddr VM"},
     {"screenshot", "libvirt", "virsh screenshot VM"},
-    {"backup", "libvirt", "virsh backup-begin VM"},
     {"vncdisplay", "libvirt", "virsh vncdisplay VM"},
     {"reboot", "libvirt", "virsh reboot VM"},
     {"reset", "libvirt", "virsh reset VM"},

@@ -24,7 +24,8 @@ gboolean cli_group_start_supported(const HaGroup *const *groups, guint n_groups,
 {
     g_autoptr(WireResult) result = NULL;
     for (guint i = 0; i < n_groups; i++) {
-        if (groups[i]->start_s == HA_START_DEFAULT_S && !ha_group_names_failback(groups[i]))
+        if (groups[i]->start_s == HA_START_DEFAULT_S && !ha_group_names_failback(groups[i]) &&
+            !groups[i]->backup_every_h && !groups[i]->backup_keep)
             continue;
         result = result ? result : cli_client_view(title, error);
         if (!result)

@@ -12,6 +12,10 @@ char *ha_group_start_too_old(
     if (!knows_failback && (enables || delays))
         return g_strdup_printf(
             "%s runs an older hactl, which does not support failback; upgrade that host first", node);
+    gboolean schedules = (wanted->backup_every_h && (!now || now->backup_every_h != wanted->backup_every_h)) ||
+                         (wanted->backup_keep && (!now || now->backup_keep != wanted->backup_keep));
+    if (!knows_failback && schedules) /* both came with 1.1.0 */
+        return g_strdup_printf("%s runs an older hactl, which makes no backups; upgrade that host first", node);
     return NULL;
 }
 

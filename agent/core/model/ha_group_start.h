@@ -2,7 +2,7 @@
 /*
  * ha_group_start - may a group's start timeout be changed? hactl up to 1.0.0 does not know start_s: as the leader it
  * drops the key from a request and reports success, and each change that it makes to a group resets it. Before 1.1.0
- * it drops the failback keys likewise. Pure.
+ * it drops the keys of failback and backups likewise. Pure.
  */
 #ifndef HA_GROUP_START_H
 #define HA_GROUP_START_H

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_group_start.h"
 #include "agent/core/storage/ha_backup_due.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/support/core_fixture.h"
 
 #define OURS "0b0a6f0e-3c1d-4c59-8a55-6f1f6a2f7a01"
@@ -158,6 +160,17 @@ static void the_vms_host_reports_an_overdue_backup(void **state)
     assert_string_equal(old, "the last backup is 31 hours old, and the last attempt failed: it is full");
 }
 
+static void a_schedule_needs_hosts_that_know_it(void **state)
+{
+    g_autoptr(HaGroup) wanted = ha_group_new("db");
+
+    wanted->backup_every_h = 24;
+    g_autofree char *why = ha_group_start_too_old("node2", TRUE, FALSE, NULL, wanted);
+    assert_non_null(strstr(why, "makes no backups"));
+    assert_null(ha_group_start_too_old("node2", TRUE, TRUE, NULL, wanted));
+    assert_null(ha_group_start_too_old("node2", TRUE, FALSE, wanted, wanted));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -168,6 +181,7 @@ int main(void)
         cmocka_unit_test(a_backup_is_due_after_its_interval),
         cmocka_unit_test(the_directory_decides_what_is_known),
         cmocka_unit_test(the_vms_host_reports_an_overdue_backup),
+        cmocka_unit_test(a_schedule_needs_hosts_that_know_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
