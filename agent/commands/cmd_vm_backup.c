@@ -105,7 +105,7 @@ static const Hactl__ViewVm *next_due(const Hactl__View *view, GPtrArray *standin
         const Hactl__ViewVm *vm = view->vms[i];
         const Hactl__Group *group = vm->managed && vm->uuid ? cli_backup_group(view, vm) : NULL;
         if (!group || g_strcmp0(vm->node ? vm->node : view->leader, view->self) != 0 || cli_view_moving(vm) ||
-            vm->unsettled || (!vm->node && vm->wanted_running) ||
+            vm->unsettled || (!vm->node && (vm->wanted_running || vm->parked || vm->restarting)) ||
             g_ptr_array_find_with_equal_func((GPtrArray *)tried, vm->uuid, g_str_equal, NULL))
             continue;
         const HaBackupStanding *standing = ha_backup_standing(standings, vm->uuid);

@@ -27,7 +27,7 @@ static void judge_fact(
     g_autofree char *directory = ha_option_backup_dir(view->config);
     g_autofree char *age = fact->value ? g_strdup_printf("the last backup is %" G_GINT64_FORMAT " hours old",
                                              (view->now_s - fact->value) / 3600)
-                                       : g_strdup("the VM has no backup");
+                                       : g_strdup("no backup of the VM is known");
     ha_finding_add(concerns, self->id, HA_FINDING_WARNING, fact->subject,
         directory ? ha_remedy("run `hactl vm backup {}`")
                   : ha_remedy("name a directory that all hosts reach with `hactl config set backup-dir DIRECTORY`"),

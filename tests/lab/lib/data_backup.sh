@@ -30,7 +30,8 @@ new_vm() {
     expect 0 on "$ADMIN" sh -c "rm -rf $BACKUPS && mkdir -p $BACKUPS/$VM/20200101-000000"
     DECOYS+=("$ADMIN $BACKUPS/$VM/20200101-000000/vda.qcow2")
     put_decoy "$ADMIN" "$BACKUPS/$VM/20200101-000000/vda.qcow2"
-    hactl pool show restored &>/dev/null || expect 0 hactl pool add restored --dir /srv/squash
+    expect 0 on "$ADMIN" install -d -m 777 /srv/vms/restored
+    hactl pool show restored &>/dev/null || expect 0 hactl pool add restored --dir /srv/vms/restored
     expect 0 hactl config set backup-dir "$BACKUPS"
     act "its group keeps $keep chains" hactl group set default "backup_keep=$keep"
     back_up

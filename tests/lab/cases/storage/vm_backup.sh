@@ -41,6 +41,7 @@ assert_restores() { # [FILE [OPTION...]]
     expect 0 hactl vm remove copy --remove-disks --yes
 }
 overdue() { { hactl status --json || true; } | jq -e --arg who "$1" --arg text "${2-}" 'any(.problems[]; .kind == "backup-overdue" and .subject == $who and (.text | test($text)))'; }
+has_problem() { { hactl status --json || true; } | jq -e --arg id "$1" 'any(.problems[]; .kind == $id)'; }
 tick() { on "$1" systemctl start hactl-backup.service; }
 last_chain() { echo "$BACKUPS/web1/$(backups_json web1 '.backups[-1].chain')"; }
 
@@ -224,7 +225,16 @@ part_ended() {
     on "$HELD" systemctl kill --signal KILL --kill-whom main "hactl-job-$JOB.service"
     until_true 60 "libvirt's job has ended with the worker" no_backup_job web1
     write_more
-    until_true 60 "the next backup is made" hactl vm backup web1
+    until_true 60 "the job is a problem" has_problem job-interrupted
+    backs_up full
+    until_true 60 "the new backup has ended the interrupted job" eval '! has_problem job-interrupted'
+
+    begin_held
+    on "$HELD" systemctl --no-block reboot
+    until_true 120 "the VM has left" eval "at_rest web1 && ! rests_on web1 $HELD"
+    until_true 240 "$HELD is back" eval "hactl node list --json | jq -e 'all(.nodes[]; .state == \"online\" and .agent and .drain == \"none\")'"
+    expect 0 hactl job show "$JOB"
+    expect_out canceled
 
     begin_held
     expect 0 hactl alert raise "$HELD" --severity critical

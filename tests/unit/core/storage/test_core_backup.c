@@ -156,7 +156,7 @@ static void the_vms_host_reports_an_overdue_backup(void **state)
     assert_null(overdue_on(view, "node1", FALSE, OURS " 252000 0 \n"));
     g_autofree char *never = overdue_on(view, "node1", FALSE, NULL);
     g_autofree char *old = overdue_on(view, "node1", FALSE, OURS " 248400 300000 it is full\n");
-    assert_string_equal(never, "the VM has no backup");
+    assert_string_equal(never, "no backup of the VM is known");
     assert_string_equal(old, "the last backup is 31 hours old, and the last attempt failed: it is full");
 }
 
