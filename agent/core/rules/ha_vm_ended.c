@@ -38,6 +38,7 @@ typedef struct {
     guint32 failures;   /* its fail count there at that time */
     char *left_on;      /* nullable: well_on before that changed; this host's report of an end may be late */
     guint32 left_failures;
+    char *failure; /* nullable: the exit reason of its failed monitor, which Pacemaker's stop supersedes */
 } End;
 
 static void clear(void *thing)
@@ -47,6 +48,7 @@ static void clear(void *thing)
     g_free(((End *)thing)->held_on);
     g_free(((End *)thing)->well_on);
     g_free(((End *)thing)->left_on);
+    g_free(((End *)thing)->failure);
 }
 
 static const HaRecallKind ENDS = {HA_RECALL_VMS, sizeof(End), clear};
@@ -76,6 +78,19 @@ static void watch_failures(HaCore *core, const HaConfigVm *vm)
         mark->well_on = g_strdup(place->node);
     }
     mark->failures = place->failures;
+    g_clear_pointer(&mark->failure, g_free);
+}
+
+static void keep_failure(HaCore *core, const HaConfigVm *vm)
+{
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        if (!place->active || !place->failed || place->failed_migrate_to || place->start_refusal || !place->exit_reason)
+            continue;
+        End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
+        g_free(mark->failure);
+        mark->failure = g_strdup(place->exit_reason);
+    }
 }
 
 static gboolean is_counted(const End *mark, const HaConfigVm *vm, const char *node)
@@ -123,14 +138,18 @@ static gboolean is_ours(const HaCore *core, const HaConfigVm *vm, const char *no
     return FALSE;
 }
 
-/* Pacemaker ended it, asked by another tool, or for a failure: the guest is gone all the same. */
-static const char *stopped_text(const HaCore *core, const HaConfigVm *vm, const char *node, HaVmEnd how)
+/* Pacemaker ended it, asked by another tool, or for a failure: the guest is gone all the same.
+ * @failure: nullable. Returns: (transfer full) nullable. */
+static char *stopped_text(const HaCore *core, const HaConfigVm *vm, const char *node, HaVmEnd how, const char *failure)
 {
     if (how == HA_END_CRASHED || !vm->managed || is_ours(core, vm, node))
         return NULL;
-    return vm->wanted_running
-               ? "Pacemaker stopped the VM and is starting it again; hactl did not request this"
-               : "Pacemaker stopped the VM at the request of a tool other than hactl (crm_resource, pcs or crm)";
+    if (!vm->wanted_running)
+        return g_strdup(
+            "Pacemaker stopped the VM at the request of a tool other than hactl (crm_resource, pcs or crm)");
+    if (failure)
+        return g_strdup_printf("Pacemaker stopped the VM because its monitor failed: %s", failure);
+    return g_strdup("Pacemaker stopped the VM and is starting it again; hactl did not request this");
 }
 
 static gboolean stays_off(const HaConfig *config, const HaConfigVm *vm)
@@ -279,7 +298,8 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     if (interruption == HA_INTERRUPTION_COPY || is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
     if (!noticed && !by_itself(vm, node, interruption == HA_INTERRUPTION_GUEST)) {
-        const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;
+        g_autofree char *failure = g_steal_pointer(&mark->failure);
+        g_autofree char *stopped = effects ? stopped_text(core, vm, node, end->how, failure) : NULL;
         if (stopped)
             say(core, effects, vm->name, node, stopped, FALSE);
         return;
@@ -384,6 +404,8 @@ static void ha_vm_ended_watch(HaCore *core, GPtrArray *effects)
         forget_moot(core, config->vms->pdata[i]);
         say_overtaken(core, effects, config->vms->pdata[i]);
     }
+    for (guint i = 0; config && i < config->vms->len; i++)
+        keep_failure(core, config->vms->pdata[i]);
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
         const HaReport *report = ha_view_report(core->view, node);

@@ -251,6 +251,30 @@ static void every_other_end_is_told_by_what_it_was(void **state)
     }
 }
 
+/* The host's report may come when the finished stop has already superseded the failure. */
+static void a_stop_after_a_failed_monitor_gives_the_reason(void **state)
+{
+    for (int recovered = 0; recovered < 2; recovered++) {
+        Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+        HaConfigPlace *place = fixture_place(bench.world, "vm1", "node1");
+        place->failed = TRUE;
+        place->exit_reason = g_strdup("the image is stale");
+        give_config(&bench);
+        place->failed = FALSE;
+        g_clear_pointer(&place->exit_reason, g_free);
+        if (recovered)
+            give_config(&bench);
+        place->active = FALSE;
+        place->pending = HA_OP_START;
+        give_config(&bench);
+        give_end(&bench, HA_END_SWITCHED_OFF, 1000);
+        assert_string_equal(
+            said(&bench), recovered ? "Pacemaker stopped the VM and is starting it again; hactl did not request this"
+                                    : "Pacemaker stopped the VM because its monitor failed: the image is stale");
+        bench_free(&bench);
+    }
+}
+
 /* What Pacemaker has on vm1 after a failed monitor on node1. */
 typedef struct {
     gboolean found_stopped, failed;
@@ -355,6 +379,7 @@ int main(void)
         cmocka_unit_test(what_pacemaker_stopped_behind_a_cut_does_not_stay_off),
         cmocka_unit_test(what_hactl_asked_for_is_no_news),
         cmocka_unit_test(every_other_end_is_told_by_what_it_was),
+        cmocka_unit_test(a_stop_after_a_failed_monitor_gives_the_reason),
         cmocka_unit_test(a_crash_is_reported_whoever_notices_it_first),
         cmocka_unit_test(a_crash_of_a_queued_vm_is_reported_after_pacemakers_stop),
         cmocka_unit_test(the_agents_kill_is_no_crash),
