@@ -1,7 +1,7 @@
 #!/bin/bash
 # `hactl vm backup` and `vm restore`, by the commands of docs/vm-backup.md. Each restore is compared with what the VM had.
 #
-#   vm_backup.sh [PART...]    parts: up chain damage images restore legacy schedule ended firmware full hang
+#   vm_backup.sh [PART...]    parts: up chain damage images restore legacy schedule ended firmware full hang scratch
 #                             Each needs `up` and `chain`.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-vmbackup}
 # shellcheck source=tests/lab/cases/common/lib.sh
@@ -307,7 +307,24 @@ part_hang() {
     backs_up full
 }
 
-(($#)) || set -- up chain damage images restore legacy schedule ended firmware full hang
+part_scratch() {
+    guest_does 'write -f -P 4 8M 48M'
+    expect 0 on "$(vm_node web1)" mount -t tmpfs -o mode=1777,size=64m scratch /var/tmp
+    mark_ticks
+    begin_held
+    guest_does 'write -f -P 5 8M 48M'
+    expect 1 hactl job follow "$JOB"
+    expect_err "/var/tmp on the VM's host is filling up"
+    until_true 60 "libvirt's job has ended" no_backup_job web1
+    until_true 60 "the scratch file is gone" on "$HELD" sh -c '[ -z "$(ls /var/tmp)" ]'
+    [[ $(on "$HELD" virsh domstate web1) == running ]] || fail "the VM was paused"
+    expect 0 on "$HELD" umount /var/tmp
+    assert_no_restart
+    backs_up full
+    assert_restores
+}
+
+(($#)) || set -- up chain damage images restore legacy schedule ended firmware full hang scratch
 for part; do
     say "$part"
     "part_$part"
