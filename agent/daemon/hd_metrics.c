@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_alerts_kept.h"
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/storage/ha_backup_due.h"
 #include "agent/daemon/hd_daemon.h"
 
 #include <errno.h>
@@ -209,7 +210,7 @@ static void add_counts(const HdCounts *counts, GString *out)
         counts->failover_ms / 1000, (guint)(counts->failover_ms % 1000));
 }
 
-/* What VMs, hosts and the cluster stand on (docs/health.md). */
+/* What VMs, hosts and the cluster stand on (docs/monitoring.md). */
 static void add_concerns(const HaView *view, GString *out)
 {
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
@@ -219,6 +220,11 @@ static void add_concerns(const HaView *view, GString *out)
         out, "hactl_concerns{severity=\"error\"} %u\n", ha_findings_count(concerns, HA_FINDING_ERROR));
     g_string_append_printf(
         out, "hactl_concerns{severity=\"warning\"} %u\n", ha_findings_count(concerns, HA_FINDING_WARNING));
+    guint overdue = 0;
+    for (guint i = 0; i < concerns->len; i++)
+        overdue += g_str_equal(((const HaFinding *)concerns->pdata[i])->id, HA_BACKUP_OVERDUE);
+    gauge(out, "hactl_backups_overdue", "number of VMs with an overdue backup, and of hosts whose backup timer is off",
+        overdue);
 }
 
 char *hd_metrics_text(const HaCore *core, const HdCounts *counts)

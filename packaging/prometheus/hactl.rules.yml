@@ -80,6 +80,13 @@ groups:
         annotations:
           summary: A periodic check has found an error that puts VMs at risk
           description: Nothing has failed yet. Run 'hactl status' to see the problem and its remedy.
+      - alert: HactlBackupOverdue
+        expr: hactl_backups_overdue > 0 unless on(instance, job) hactl:silent
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: Scheduled backups of VMs are overdue
+          description: Run 'hactl status' to see which VMs and why.
       - alert: HactlMovesFail
         expr: increase(hactl_events_total{kind="move-failed"}[15m]) > 3
         labels: {severity: warning}

@@ -40,6 +40,7 @@ static void the_leader_tells_of_the_cluster(void **state)
     assert_has(text, "\nhactl_vms{state=\"running\"} 2\n");
     assert_has(text, "\nhactl_concerns{severity=\"error\"} 1\n");
     assert_has(text, "\nhactl_concerns{severity=\"warning\"} 0\n");
+    assert_has(text, "\nhactl_backups_overdue 0\n");
     assert_has(text, "\nhactl_events_total{kind=\"move-landed\"} 2\n");
     assert_has(text, "\nhactl_moves_seconds_total 2.468\n");
     bench_free(&bench);

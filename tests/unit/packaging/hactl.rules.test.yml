@@ -50,3 +50,17 @@ tests:
             exp_annotations:
               summary: 2 VMs should be running but are not
               description: Run 'hactl explain VM' to see why.
+  - name: a backup stays overdue
+    interval: 1m
+    input_series:
+      - {series: 'hactl_backups_overdue{instance="node1", job="node"}', values: "1x70"}
+      - {series: 'hactl_written_timestamp_seconds{instance="node1", job="node"}', values: "0+60x70"}
+    alert_rule_test:
+      - {eval_time: 30m, alertname: HactlBackupOverdue, exp_alerts: []}
+      - eval_time: 65m
+        alertname: HactlBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: node1, job: node}
+            exp_annotations:
+              summary: Scheduled backups of VMs are overdue
+              description: Run 'hactl status' to see which VMs and why.

@@ -173,6 +173,10 @@ age_backups() { # HOURS
 }
 part_schedule() {
     local host before
+    for host in $(hosts); do
+        on "$host" sh -c "sed -i 's|^#textfile=.*|textfile=/run/hactl.prom|' /etc/hactl/hactl.conf && systemctl restart hactld"
+    done
+    until_true 120 "hactl is ready again" hactl_ready
     host=$(vm_node web1) before=$(backups_json web1 '.backups | length')
     expect 0 hactl config set backup-window "$(date -u -d '+3 hours' +%H:00)-$(date -u -d '+4 hours' +%H:00)"
     age_backups 48
@@ -181,6 +185,8 @@ part_schedule() {
     tick "$host"
     until_true 60 "the backup is overdue" overdue web1 "48 hours old"
     expect 1 hactl check --format=nagios
+    expect_out backup-overdue
+    until_true 60 "the metrics count it" eval 'on "$(leader)" grep -qx "hactl_backups_overdue 1" /run/hactl.prom'
     [[ $(backups_json web1 '.backups | length') == "$before" ]] || fail "a backup was made outside the window"
     expect 0 hactl config unset backup-window
     tick "$host"
