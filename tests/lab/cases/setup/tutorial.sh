@@ -53,10 +53,10 @@ cut_power() { # HOST
     [[ $(vm_node web1) == "$1" ]] || fail "web1 does not run on $1, as the page says"
     has_booted 1 || fail "web1 has booted $(boots) times before the power cut"
     [[ $machines ]] || lab watch start
-    lab power off "$1" --hold # a lab host boots in a second, and could be back before its fencing is confirmed
+    lab power off "$1" --hold # a server takes minutes to boot, and a lab host a second
     wait_for 120 "$1 is fenced" has_event "$1 was fenced"
-    lab power on "$1"
     wait_for 240 "web1 is recovered" has_event "web1 from $1 was recovered"
+    lab power on "$1"
     wait_for 60 "the guest runs again" has_booted 2
 }
 
