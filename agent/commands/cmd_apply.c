@@ -113,7 +113,7 @@ const CliVerb cmd_verb_apply = {
              "nothing. A change to hundreds of VMs is written in steps; if it is interrupted, run the command "
              "again. Anything that it does not name is left alone. It can start VMs and "
              "change their groups and definitions, but it is refused if Pacemaker would have "
-             "to move a VM. Errors are reported with line and column. " HACTL_DOC_DIR "/groups.md describes "
+             "to move a VM. Errors are reported with line and column. " HACTL_DOC_DIR "/manifest.md describes "
              "the format.",
     .options =
         (const CliOption[]){

@@ -55,7 +55,7 @@ const CliVerb cmd_verb_check = {
              "With --format=nagios it is a plugin for Icinga, Checkmk or Zabbix, and exits with 0 (OK), 1 (WARNING), "
              "2 (CRITICAL) or 3 (UNKNOWN). It then reports the problems that 'hactl status' shows, for which "
              "membership in the group hactl-view is enough. Only for root does it add the checks above. See "
-             HACTL_DOC_DIR "/integration.md.",
+             HACTL_DOC_DIR "/monitoring.md.",
     .options =
         (const CliOption[]){
             {"format", CLI_VALUE_TEXT, CLI_AT(format), "nagios", "Behave as a monitoring plugin"},

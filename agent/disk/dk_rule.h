@@ -5,7 +5,7 @@
  *
  * At any moment, the cluster's configuration alone determines which image the VM's next start uses. It is changed while
  * the guest is paused, between the last write to the source and the first write to the copy, when both are complete.
- * Source: the table in docs/disks.md, "If the host fails during a move".
+ * Source: the table in docs/internals/storage.md, "The steps of a storage move".
  */
 #ifndef DK_RULE_H
 #define DK_RULE_H

@@ -4,7 +4,7 @@
  * the VM is stopped. The caller holds the VM.
  *
  * The process or its host may die at any moment. The definition in the CIB then still leads to every acknowledged
- * write, and dk_snapshot_delete finishes what was begun. docs/snapshots.md, "If a host fails", gives the reasons.
+ * write, and dk_snapshot_delete finishes what was begun. docs/internals/storage.md, "Snapshots", gives the reasons.
  * All errors are of DK_COPY_ERROR; after DK_COPY_ERROR_REFUSED and DK_COPY_ERROR_UNKNOWN nothing has changed.
  */
 #ifndef DK_SNAPSHOT_H

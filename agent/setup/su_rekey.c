@@ -209,7 +209,7 @@ char *su_rekey_omissions(const SuRekey *rekey)
             admins);
     if (none)
         g_string_append_printf(text,
-            "warning: there are no certificates to replace on %s; see \"Migration between hosts\" in the admin guide\n",
+            "warning: there are no certificates to replace on %s; see \"Migration between hosts\" in keys.md\n",
             none);
     if (!rekey->has_key)
         g_string_append(text, "warning: corosync uses no key, so anyone on the cluster network can join the cluster; "

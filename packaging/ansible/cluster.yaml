@@ -1,4 +1,4 @@
-# An example manifest. /usr/share/doc/hactl/groups.md describes the format.
+# An example manifest. /usr/share/doc/hactl/manifest.md describes the format.
 version: 1
 groups:
   web:

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * cli_revision - detect an outdated manifest. An exported manifest records the cluster's newest change at that time.
- * When it is applied later, the changes that it would revert are listed (docs/groups.md, "The manifest").
+ * When it is applied later, the changes that it would revert are listed (docs/manifest.md).
  */
 #ifndef CLI_REVISION_H
 #define CLI_REVISION_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The configuration of an earlier hactl, whose VMs named their group's template: the leader has each VM bear its policy
- * itself (docs/groups.md, "In the CIB"), when nothing is under way. The same write converts the rules of earlier
+ * itself (docs/internals/groups.md), when nothing is under way. The same write converts the rules of earlier
  * versions, and shortens or completes the copies when a cluster becomes large or ceases to be.
  */
 #include "agent/core/ha_core_private.h"

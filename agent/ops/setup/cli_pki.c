@@ -40,8 +40,8 @@ gboolean cli_pki_install(const SuPki *pki, const char *conf, SuPkiHow how, GErro
     gboolean made;
     if (su_pki_foreign("", pki)) {
         printf("warning: libvirt on this host has certificates from another certificate authority "
-               "(/etc/pki/CA/cacert.pem), so hactl keeps them and creates none; see \"Migration between hosts\" in the "
-               "admin guide\n");
+               "(/etc/pki/CA/cacert.pem), so hactl keeps them and creates none; see \"Migration between hosts\" in "
+               "keys.md\n");
         return TRUE;
     }
     if (!su_pki_install("", pki, (const char *const *)own->names, how, &made, error))

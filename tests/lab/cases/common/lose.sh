@@ -56,7 +56,7 @@ assert_recovered() {
     done
 }
 
-# The steps that have a bound (docs/failover.md), with room for a machine that has other things to do: what is looked for is a wait that should not be there.
+# The steps that have a bound (docs/internals/failover.md), with room for a machine that has other things to do: what is looked for is a wait that should not be there.
 # MARGIN_MS: from the membership that corosync formed to hactld's knowing of it. STARTS_MS: from the fencing's report until the last VM's start has begun.
 MARGIN_MS=6000 STARTS_MS=30000
 failover_told() { hactl failover show "$1" --json | jq -e --argjson lost "$LOST_MS" '.heard_ms > $lost - 10000 and .ended_ms != null'; }
