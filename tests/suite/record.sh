@@ -3,6 +3,7 @@
 
 RECORD=tests/suite/record.tsv
 SUPPORT=docs/support.md # its tables show the record to admins
+PRODUCT=(agent resource-agents quorum proto packaging ':!packaging/debian/changelog')
 RESULTS=(passed 'passed on retry' 'expected failure' failed skipped 'not run')
 declare -A RESULT=() TOOK_S=() AT_COMMIT=() ON_DAY=() NOTE=()
 
@@ -45,17 +46,26 @@ record_save() {
     mv "$new" "$TOP/$RECORD"
 }
 
+# Has the product changed since the job's result? Tests and the manual do not count.
+is_older() { # JOB
+    ! is_current "$1" && ! git -C "$TOP" diff --quiet "${AT_COMMIT[$1]}" -- "${PRODUCT[@]}" 2>/dev/null
+}
+
 support_cell() { # RELEASE NAME...
-    local name job results=''
+    local name job results='' age=''
     for name in "${@:2}"; do
         [[ " ${JOBS[*]}" == *" $name"[/.]* ]] || die "$SUPPORT names the case '$name', which does not exist"
-        for job in "$name" "$name".{1..20}; do [[ ! ${LAB[$job/$1]-} ]] || results+=/${RESULT[$job/$1]:-not run}; done
+        for job in "$name" "$name".{1..20}; do
+            [[ ${LAB[$job/$1]-} ]] || continue
+            results+=/${RESULT[$job/$1]:-not run}
+            if [[ ! $age && ${RESULT[$job/$1]-} == passed* ]] && is_older "$job/$1"; then age=' (older code)'; fi
+        done
     done
     case $results in
         '') echo - ;;
         *failed*) echo failed ;;
         *expected*) echo 'open fault' ;;
-        *passed*) if [[ $results =~ not\ run|skipped ]]; then echo 'partly run'; else echo passed; fi ;;
+        *passed*) if [[ $results =~ not\ run|skipped ]]; then echo "partly run$age"; else echo "passed$age"; fi ;;
         *) echo 'not run' ;;
     esac
 }
