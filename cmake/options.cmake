@@ -2,6 +2,7 @@
 option(HACTL_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(HACTL_COVERAGE "Build with coverage instrumentation" OFF)
 option(HACTL_TESTS "Build the tests" ON)
+option(HACTL_HTML "Build the manual as HTML, with Sphinx" ON)
 option(HACTL_WERROR "Treat warnings as errors (the presets do)" OFF)
 
 if(NOT CMAKE_BUILD_TYPE)

@@ -10,6 +10,7 @@ BuildRequires:  cmake >= 4.4
 BuildRequires:  ninja-build pkgconfig(glib-2.0) pkgconfig(gio-unix-2.0) pkgconfig(libxml-2.0) pkgconfig(json-glib-1.0)
 BuildRequires:  pkgconfig(smartcols) pkgconfig(yaml-0.1) pkgconfig(libprotobuf-c) protobuf-c-compiler protobuf-compiler pkgconfig(libcpg) pkgconfig(libquorum) pkgconfig(libvotequorum)
 BuildRequires:  pkgconfig(libcmap) pkgconfig(pacemaker-cib) pkgconfig(libvirt) pkgconfig(gnutls) pkgconfig(libvirt-qemu) pkgconfig(libmicrohttpd) pkgconfig(libzstd) systemd-rpm-macros
+BuildRequires:  python3-sphinx python3-myst-parser
 Requires:       corosync >= 3.1 pacemaker >= 2.1.5 pacemaker-cli libvirt-daemon-kvm libvirt-client openssh-clients iputils
 Recommends:     fence-agents-all ipmitool curl
 %{?systemd_requires}
@@ -96,3 +97,4 @@ if [ $1 -eq 0 ]; then /usr/lib/hactl/may-remove || exit 1; fi
 %files cockpit
 %license LICENSE
 %{_datadir}/cockpit/hactl
+%{_datadir}/cockpit/hactl-manual

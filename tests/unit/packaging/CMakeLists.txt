@@ -8,6 +8,8 @@ add_test(NAME unit.notify_mail COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_notify_m
 set_tests_properties(unit.notify_mail PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME unit.host_off COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_host_off.sh ${PROJECT_SOURCE_DIR})
 set_tests_properties(unit.host_off PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME unit.manual COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_manual.py ${PROJECT_SOURCE_DIR}/docs ${PROJECT_BINARY_DIR}/docs ${HACTL_HTML})
+set_tests_properties(unit.manual PROPERTIES LABELS unit TIMEOUT 120)
 find_program(DEBHELPER dh)
 if(DEBHELPER)
     add_test(NAME unit.packaging_deb COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_packaging_deb.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
