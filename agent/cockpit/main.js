@@ -75,6 +75,8 @@ function silence() {
 const tabOf = path => Object.keys(TABS).find(name => Object.keys(TABS[name]).includes(path[0])) || "";
 const tabs = () => Object.entries({ "": _("Overview"), vms: _("VMs"), hosts: _("Hosts"), groups: _("Groups"), storage: _("Storage"), fencing: _("Fencing"), updates: _("Updates"), jobs: _("Jobs"), events: _("Events") })
     .map(([name, text]) => el("a", { href: `#/${name}`, "aria-current": tabOf(at().path) === name && "page" }, text));
+/* The HTML manual is a Cockpit package of its own (docs/CMakeLists.txt), which a host may lack. */
+const manual = () => cockpit.manifests?.["hactl-manual"] && el("a", { href: "../hactl-manual/index.html", target: "_blank", rel: "noopener" }, _("Manual"));
 const roles = () => ({ viewer: _("you have read-only access"), operator: _("you are an operator"), admin: _("you are an administrator") });
 
 function shut() {
@@ -83,7 +85,7 @@ function shut() {
         refused: [_("You do not have permission to view the cluster"), _("If you are an administrator, turn on administrative access at the top of this window.")],
         down: [_("hactl is not responding on this host"), _("This page keeps retrying. You can also open it on any other host of the cluster.")],
     }[access.problem];
-    return el("main", {}, el("h1", {}, title), access.problem !== "missing" && el("p", {}, access.why), el("p", {}, help));
+    return el("main", {}, el("h1", {}, title), access.problem !== "missing" && el("p", {}, access.why), el("p", {}, help), manual());
 }
 
 function page() {
@@ -99,7 +101,7 @@ function page() {
         draw();
     };
     return el("body", {}, el("nav", { "aria-label": _("Views") }, tabs(), el("span", { class: "grow" }),
-        el("span", { class: "soft" }, [access.user, roles()[access.role]].filter(Boolean).join(": "))),
+        el("span", { class: "soft" }, [access.user, roles()[access.role]].filter(Boolean).join(": ")), manual()),
     silence(), drawOutcomes(), el("main", { "data-key": `view ${path.slice(0, 2).join("/")}` }, model ? view({ model, path, options, go, filter, narrow, draft, draw }) : el("p", { class: "soft" }, _("Loading…"))));
 }
 

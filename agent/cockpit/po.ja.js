@@ -366,6 +366,7 @@ cockpit.locale({
     "maintenance" : [ null, "保守中" ],
     "manual" : [ null, "手動" ],
     "Maximum restarts" : [ null, "再起動の上限回数" ],
+    "Manual" : [ null, "マニュアル" ],
     "Memory" : [ null, "メモリー" ],
     "memory $0 full" : [ null, "メモリー使用率 $0" ],
     "Memory dump before a restart" : [ null, "再起動前のメモリーダンプ" ],

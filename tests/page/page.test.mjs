@@ -1,6 +1,7 @@
 // The page in a real browser and a real Cockpit, as the users of each role see it. `run` begins it.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync, symlinkSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { answered, begin, card, faults, login, open, ORIGIN, row, silent, situation, text, until } from "./browser.mjs";
 
@@ -270,6 +271,39 @@ test("a silent host is noticed within 10 s, and others are named", async () => {
     silent(false);
     await until("it is heard again", async () => await page.getByRole("alert").count() === 0);
     await page.context().close();
+});
+
+test("the manual is linked where it is installed, and can be searched in Cockpit and from files", async () => {
+    const built = "/srv/hactl-page/doc", link = page => page.getByRole("link", { name: "Manual", exact: true });
+    const search = async manual => {
+        await manual.getByRole("searchbox").fill("node-lost");
+        await manual.keyboard.press("Enter");
+        await manual.locator("ul.search a[href$='#node-lost']").click();
+        await manual.locator("#node-lost:target").waitFor();
+        await manual.getByRole("navigation", { name: "All pages" }).getByRole("link", { name: "Commands" }).click();
+        await manual.getByRole("navigation", { name: "On this page" }).getByRole("link", { name: "hactl drain", exact: true }).click();
+        await manual.locator("#hactl-drain:target").waitFor();
+    };
+    situation("calm");
+    symlinkSync(`${built}/html`, "/usr/local/share/cockpit/hactl-manual");
+    const without = await login(browser, "vera");
+    await open(without);
+    assert.equal(await link(without).count(), 0);
+    await without.context().close();
+
+    execFileSync(`${import.meta.dirname}/../../docs/html/build`, [built]);
+    const page = await login(browser, "vera");
+    await open(page);
+    const [manual] = await Promise.all([page.context().waitForEvent("page"), link(page).click()]), problems = [];
+    manual.on("pageerror", error => problems.push(String(error)));
+    manual.on("console", message => message.type() === "error" && problems.push(message.text()));
+    manual.on("request", request => request.url().startsWith("file:") || request.url().startsWith(ORIGIN) || problems.push(request.url()));
+    await search(manual);
+    await manual.goto(`file://${built}/html/index.html`);
+    await search(manual);
+    assert.deepEqual(problems, []);
+    await page.context().close();
+    rmSync("/usr/local/share/cockpit/hactl-manual");
 });
 
 test("it speaks Japanese", async () => {
