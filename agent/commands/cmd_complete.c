@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hactl __complete verbs|options VERB|nodes|vms|groups|rules|pools|group-keys|problems|settings [NAME]: words, one a line, for
- * packaging/completion/hactl. */
+/* hactl __complete verbs|options VERB|nodes|vms|groups|rules|pools|group-keys|problems|topics|settings [NAME]: words, one a line,
+ * for packaging/completion/hactl. */
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_problem_help.h"
+#include "agent/commands/support/cli_topic.h"
 #include "agent/core/settings/ha_setting.h"
 
 #include <stdio.h>
@@ -76,11 +77,12 @@ static CliExit print_group_keys(void)
     return CLI_EXIT_DONE;
 }
 
-static CliExit print_problems(void)
+/* @words: (transfer container). */
+static CliExit print_words(const char **words)
 {
-    g_autofree const char **ids = cli_problem_help_ids();
-    for (guint i = 0; ids[i]; i++)
-        printf("%s\n", ids[i]);
+    for (guint i = 0; words[i]; i++)
+        printf("%s\n", words[i]);
+    g_free(words);
     return CLI_EXIT_DONE;
 }
 
@@ -113,11 +115,13 @@ static CliExit cmd_complete(CliRun *run, GError **error)
     if (g_str_equal(what, "group-keys"))
         return print_group_keys();
     if (g_str_equal(what, "problems"))
-        return print_problems();
+        return print_words(cli_problem_help_ids());
+    if (g_str_equal(what, "topics"))
+        return print_words(cli_topic_words());
     if (g_str_equal(what, "settings"))
         return print_settings(run->options.args[1]);
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-        "__complete: %s: not one of verbs, options, nodes, vms, groups, rules, pools, group-keys, problems, settings; see "
+        "__complete: %s: not one of verbs, options, nodes, vms, groups, rules, pools, group-keys, problems, topics, settings; see "
         "packaging/completion/hactl",
         what);
     return CLI_EXIT_USAGE;

@@ -154,8 +154,9 @@ void cli_help(const CliVerb *const *all, GString *out)
                          "  hactl drain node3 --dry-run      # what would a drain do?\n"
                          "  hactl drain node3                # migrate all VMs off node3\n"
                          "  hactl undrain node3 --return     # migrate them back\n"
-                         "\nA command's options and examples: hactl help COMMAND. The manual: man hactl.\n"
-                         "The problems that hactl reports: hactl help problems.\n");
+                         "\nA command's options and examples: hactl help COMMAND, or man hactl.\n"
+                         "The problems that hactl reports: hactl help problems.\n"
+                         "The manual: hactl help manual. Its pages by topic: hactl help topics.\n");
 }
 
 /* "hactl migrate {0} --to {1}" with what was typed; in "--{1}" it has to be an option's name. Returns: (transfer full),

@@ -24,6 +24,7 @@ ha_unit_test(support/cli_rule_words ha_commands)
 ha_program_test(support/cli_site)
 ha_unit_test(support/cli_start_order ha_commands)
 ha_unit_test(support/cli_steps ha_commands)
+ha_unit_test(support/cli_topic ha_commands)
 
 # Regenerates docs/commands.md, docs/troubleshooting.md and the commands in docs/man/hactl.8.
 add_custom_target(reference COMMAND ${CMAKE_COMMAND} -E env HACTL_UPDATE_GOLDEN=1 $<TARGET_FILE:test_cli_reference>

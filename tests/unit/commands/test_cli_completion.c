@@ -21,7 +21,8 @@ static void bash_completes(void **state)
         {"hactl vm disk g", "grow"}, {"hactl vm nic add vm1", "vm1"}, {"hactl vm disk add vm1 --b", "--bus="},
         {"hactl config un", "unset"}, {"hactl config get hactl-spa", "hactl-spare-hosts"},
         {"hactl config set spa", "spare-hosts"}, {"hactl config set probes a", "auto all"},
-        {"hactl vm console vm2", "vm2"}, {"hactl volume l", "list"}, {"hactl check --format n", "nagios"}};
+        {"hactl vm console vm2", "vm2"}, {"hactl volume l", "list"}, {"hactl check --format n", "nagios"},
+        {"hactl help tuto", "tutorial"}};
     g_auto(Film) film;
     film_init(&film);
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);

@@ -428,6 +428,9 @@ static void help_explains_problems(void **state)
         {"problems", 0, "\nFencing:\n", "\n  fence-gap "},
         {"node-lsot", 2, "no such command or problem", "'hactl help node-lost'"},
         {"drian", 2, "no such command;", "'hactl drain'"},
+        {"manifest", 0, "The manifest:\n", "  " HACTL_DOC_DIR "/manifest.md\n"},
+        {"topics", 0, "\n  monitoring.md ", " logs, metrics, "},
+        {"tutorail", 2, "no such command or topic", "'hactl help tutorial'"},
     };
     g_autoptr(CliServer) server = cli_server_new(NULL, NULL);
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
