@@ -209,8 +209,7 @@ char *su_rekey_omissions(const SuRekey *rekey)
             admins);
     if (none)
         g_string_append_printf(text,
-            "warning: there are no certificates to replace on %s; see \"Migration between hosts\" in keys.md\n",
-            none);
+            "warning: there are no certificates to replace on %s; see \"Migration between hosts\" in keys.md\n", none);
     if (!rekey->has_key)
         g_string_append(text, "warning: corosync uses no key, so anyone on the cluster network can join the cluster; "
                               "see crypto_cipher and crypto_hash in corosync.conf(5)\n");
