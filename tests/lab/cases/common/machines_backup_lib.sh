@@ -36,7 +36,7 @@ part_backup() {
     expect 0 hactl group set default backup_every_h=0
     expect 0 hactl vm stop squash1 --force
     expect 0 hactl vm backup squash1
-    on storage tar -C $VM_BACKUPS -c . >"$WORK/backups.tar"
+    on "$ADMIN" tar -C $VM_BACKUPS -c . >"$WORK/backups.tar"
 
     ADMIN=node1
     part_up
@@ -45,7 +45,7 @@ part_backup() {
     lab guest xml squash1 --disk squash >/dev/null # puts the guest's kernel on the hosts
     expect 0 hactl pool add squash --dir /srv/squash
     expect 0 hactl vm verify-backup squash1 --dir $VM_BACKUPS
-    expect 0 hactl vm restore squash1 --dir $VM_BACKUPS --at "$(hactl vm backups --dir $VM_BACKUPS --json | jq -r '.backups[1].time_s | strflocaltime("%F %T")')"
+    expect 0 hactl vm restore squash1 --dir $VM_BACKUPS --at "$(hactl vm backups squash1 --dir $VM_BACKUPS --json | jq -r '.backups[1].time_s | strflocaltime("%F %T")')"
     restored_runs_after squash1 "$acknowledged"
     expect 0 hactl vm stop squash1 --force
     expect 0 hactl vm remove squash1 --remove-disks --yes
