@@ -8,7 +8,9 @@
 # After the last two it completes, or `hactl status` shows it as interrupted, and the command that is printed there resolves it.
 # Jobs that do not exclude each other meet each fault together.
 #
-#   jobs.sh vms|setup FAULT[,FAULT...] [KIND...]
+#   jobs.sh [--sample SEED] vms|setup FAULT[,FAULT...] [KIND...]
+#
+# With --sample, a job is stopped only at every third step. The seeds N, N+1 and N+2 together cover all steps.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-jobs}
 source "$(dirname "$0")/../common/lib.sh"
 source "$CASES/common/disks_lib.sh"
@@ -16,6 +18,12 @@ source "$CASES/common/jobs_lib.sh"
 
 VICTIM=node3 VMS=() ROUND=0
 declare -A STEP
+STRIDE=1 SAMPLE=0
+if [[ ${1-} == --sample ]]; then
+    STRIDE=3 SAMPLE=${2:?--sample needs a seed}
+    shift 2
+    say "every third step, with seed $SAMPLE"
+fi
 cleanup() { [[ ${HACTL_LAB_KEEP-} ]] || lab down >/dev/null; }
 diagnose() {
     hactl status || true
@@ -80,7 +88,7 @@ resolve() { # NAME
     say "$FAULT, $1, step ${STEP[${1%-*}]}: $outcome"
 }
 
-# The kinds of a lane take turns, so that one prepares the cluster for the next. Each stops one step later than the last time.
+# The kinds of a lane take turns, so that one prepares the cluster for the next. Each stops STRIDE steps later than the last time.
 # A kind that ends without stopping has no more steps.
 round() {
     local lane kind others name pid
@@ -88,7 +96,7 @@ round() {
     for lane in "${!LEFT[@]}"; do
         read -r kind others <<<"${LEFT[lane]}"
         name=$kind-$ROUND
-        STEP[$kind]=$((${STEP[$kind]:-0} + 1))
+        STEP[$kind]=$((${STEP[$kind]:-$(((SAMPLE + ${#kind}) % STRIDE + 1 - STRIDE))} + STRIDE))
         "before_$kind"
         start "$kind" "${STEP[$kind]}"
         if pid=$(job_pid "$name"); then
@@ -97,7 +105,7 @@ round() {
         fi
         if [[ $(on "$VICTIM" cat "/run/$name.exit") != 0 ]] || ((STEP[$kind] < 3)); then fail "$name has ended too early"; fi
         "after_$kind" 'done'
-        say "$kind has $((STEP[$kind] - 1)) steps"
+        say "$kind has fewer than ${STEP[$kind]} steps"
         if [[ $others ]]; then LEFT[lane]=$others; else unset "LEFT[lane]"; fi
     done
     ((${#STOPPED[@]})) || return 0
