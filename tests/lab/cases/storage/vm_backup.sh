@@ -31,6 +31,10 @@ guest_does() { # QEMU_IO_COMMAND: through the guest's device, and in the file to
 }
 write_more() { guest_does "write -f -P $((1 + RANDOM % 255)) $((8 + RANDOM % 40))M 1536k"; }
 backs_up() { # KIND [OPTION...]
+    local host
+    for host in $(hosts); do # as another VM leaves it in a power cut
+        on "$host" sh -c 'for id in $(virsh list --id); do mkdir -p -m 700 "/var/lib/libvirt/qemu/domain-$id-another"; done'
+    done
     expect 0 hactl vm backup web1 "${@:2}"
     expect_out "^$1 backup of web1 in "
 }
