@@ -102,19 +102,14 @@ const snapshots = ({ snapshots: all }) => table([
     [_("Consistency"), consistency], [_("Disks"), snapshot => snapshot.disks.map(({ disk }) => disk).join(", ")], [_("Description"), snapshot => snapshot.description, "long"],
 ], all.slice().reverse(), snapshot => snapshot.name, _("This VM has no snapshots."));
 
-const BACKUPS = () => ({full : _("full backup"), incremental : _("incremental backup")});
-const backupTable = ({backups : all}) => table(
-    [
-        [ _("Time"), backup => moment(backup.time_s), "tight" ],
-        [ _("Type"), backup => BACKUPS()[backup.kind] ],
-        [ _("Size"), backup => bytes(backup.size_bytes), "number" ],
-    ],
-    all.slice().reverse(), (backup, i) => i, _("This VM has no backups."));
+const BACKUPS = () => ({ full: _("full backup"), incremental: _("incremental backup") });
+const backupTable = ({ backups: all }) => table([
+    [_("Time"), backup => moment(backup.time_s), "tight"], [_("Type"), backup => BACKUPS()[backup.kind]], [_("Size"), backup => bytes(backup.size_bytes), "number"],
+], all.slice().reverse(), (backup, i) => i, _("This VM has no backups."));
 
 /* A cluster without a backup directory refuses the question, and has no such card. */
-function backups(vm)
-{
-    const answer = may("admin") && load([ "vm", "backups", vm.name ], "admin");
+function backups(vm) {
+    const answer = may("admin") && load(["vm", "backups", vm.name], "admin");
     return answer && answer.data && card(_("Backups"), answered(answer, backupTable));
 }
 
@@ -140,18 +135,11 @@ export function vm(app) {
     if (!one)
         return [top(_("There is no VM named $0", name || ""), link(["vms"], _("All VMs")))];
     return [
-        top(title(one), link([ "vms" ], _("All VMs")), buttons(one)),
-        problemsOf(model, name),
-        el("div", {class : "pair even"}, overview(model, one), one.managed && health(model, one)),
-        one.managed &&
-            [
-                devices(one), card(_("Snapshots"), answered(follow([ "snapshot", "list", name ]), snapshots)),
-                backups(one),
-                card(
-                    _("Migration history"), answered(follow([ "migrate", "history", name, "-n", HISTORY ]), migrations))
-            ],
-        card(_("Recent events"), answered(follow([ "events", `--vm=${name}`, "-n", HISTORY ]), eventTable)),
-        explanation(app, _("Why the VM runs here, and where else it could run"), name),
-        terminal(naming([ "vm", "show" ], name)),
+        top(title(one), link(["vms"], _("All VMs")), buttons(one)), problemsOf(model, name),
+        el("div", { class: "pair even" }, overview(model, one), one.managed && health(model, one)),
+        one.managed && [devices(one), card(_("Snapshots"), answered(follow(["snapshot", "list", name]), snapshots)), backups(one),
+            card(_("Migration history"), answered(follow(["migrate", "history", name, "-n", HISTORY]), migrations))],
+        card(_("Recent events"), answered(follow(["events", `--vm=${name}`, "-n", HISTORY]), eventTable)),
+        explanation(app, _("Why the VM runs here, and where else it could run"), name), terminal(naming(["vm", "show"], name)),
     ];
 }

@@ -1,7 +1,7 @@
 // The page in a real browser and a real Cockpit, as the users of each role see it. `run` begins it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync, symlinkSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { answered, begin, card, faults, login, open, ORIGIN, row, silent, situation, text, until } from "./browser.mjs";
 
@@ -110,6 +110,19 @@ test("a VM's page has its tables", async () => {
     await page.getByText("Why the VM runs here").click();
     await page.getByText(/^db1 is on node/).waitFor();
     await page.context().close();
+});
+
+test("a VM's backups are listed with the newest first", async () => {
+    const answer = "/srv/hactl-page/answers/vm_backups_db1_--json";
+    const backup = (time_s, kind, mib) => ({ vm: "db1", uuid: null, time_s, kind, chain: "20270103-010000", size_bytes: mib * 2 ** 20 });
+    writeFileSync(answer, JSON.stringify({ directory: "/srv/backup", backups: [backup(1798938000, "full", 700), backup(1799024400, "incremental", 20)] }));
+    situation("calm");
+    const page = await login(browser, "anna", { admin: true });
+    await open(page, "vm/db1");
+    await row(card(page, "Backups"), /full backup.*700\sMiB/).waitFor();
+    assert.match(await card(page, "Backups").innerText(), /incremental backup\s+20\sMiB.*full backup/s);
+    await page.context().close();
+    rmSync(answer);
 });
 
 test("a host's charts show its load, and mark each migration", async () => {
