@@ -10,6 +10,7 @@
 #include "resource-agents/guard/ra_pause.h"
 #include "resource-agents/guard/ra_pending.h"
 #include "resource-agents/guard/ra_return.h"
+#include "resource-agents/guard/ra_stale.h"
 #include "resource-agents/common/ra_witness.h"
 
 #include <signal.h>
@@ -62,6 +63,8 @@ int main(int argc, char **argv)
         return exit_code(io_controller_refresh(argv[2], argv[3], &error), &error);
     if (argc == 2 && g_str_equal(argv[1], "incoming"))
         return exit_code(ra_incoming_await(&error), &error);
+    if (argc == 2 && g_str_equal(argv[1], "starting"))
+        return exit_code(ra_stale_announce(&error), &error);
     if (argc == 5 && g_str_equal(argv[1], "ask"))
         return ask(argv[2], argv[3], argv[4]);
     if (argc == 3 && g_str_equal(argv[1], "offline"))
@@ -74,7 +77,7 @@ int main(int argc, char **argv)
     }
     if (argc != 2 || !g_str_equal(argv[1], "serve")) {
         g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID | refresh RESOURCE NODE | "
-                   "incoming | continue\n");
+                   "starting | incoming | continue\n");
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
@@ -83,5 +86,6 @@ int main(int argc, char **argv)
     io_quorum_new(&(IoQuorumHandler){.member = on_member}, NULL);
     ra_pause_watch();
     ra_backlog_watch();
+    ra_stale_watch();
     ra_witness_serve();
 }

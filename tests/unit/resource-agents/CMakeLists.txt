@@ -17,6 +17,7 @@ ha_unit_test(common/ra_state ha_ra)
 ha_unit_test(guard/ra_grace ha_guard)
 ha_unit_test(guard/ra_pending ha_guard)
 ha_unit_test(guard/ra_return ha_guard)
+ha_unit_test(guard/ra_stale ha_guard)
 
 ha_unit_test(migrate/ra_aim ha_ra)
 target_link_libraries(test_ra_aim PRIVATE PkgConfig::LIBXML)
