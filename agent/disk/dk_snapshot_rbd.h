@@ -29,4 +29,15 @@ gboolean dk_rbd_may_forget(const DkWork *work, const IoSnapshot *snapshot, GErro
 /** dk_rbd_delete - delete the snapshot at @index, also one whose creation was interrupted. */
 gboolean dk_rbd_delete(DkWork *work, guint index, GError **error);
 
+/** dk_rbd_drop_lost - remove the snapshots that Ceph has on none of their disks from @record, which is of RBD. An
+ * unfinished one stays, because its state may be what keeps a half-reverted VM from starting. */
+gboolean dk_rbd_drop_lost(IoSnapshots *record, GError **error);
+
+/**
+ * dk_rbd_recover - add the snapshots that hactl has taken of @disks (DkDisk*), and that @record lacks. Changes nothing
+ * in Ceph. One that is not on all of the VM's own disks may be half created or half deleted, and a revert to it would
+ * leave disks of different ages, so it only gets a line in @remarks.
+ */
+gboolean dk_rbd_recover(IoSnapshots *record, const GPtrArray *disks, GString *remarks, GError **error);
+
 #endif

@@ -5,6 +5,7 @@
 #include "agent/core/storage/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/disk/dk_snapshot_rbd.h"
 #include "agent/image/io_former.h"
 #include "agent/image/io_overlay.h"
 #include "agent/image/io_trail.h"
@@ -345,6 +346,19 @@ static gboolean update_record(DkWork *work, GError **error)
     return TRUE;
 }
 
+/* Since the definition was saved, the disks may have moved between files and RBD, in either direction. */
+static gboolean update_snapshots(DkWork *work, GError **error)
+{
+    if (io_snapshots_are_rbd(work->record) && !dk_rbd_drop_lost(work->record, error))
+        return FALSE;
+    if (!io_snapshots_are_rbd(work->record) && (!dk_marks_retire(work, error) || !update_record(work, error)))
+        return FALSE;
+    g_autofree char *xml = dk_work_preview(work);
+    g_autoptr(GPtrArray) disks = dk_domain_disks(xml);
+    return (work->record->list->len && !io_snapshots_are_rbd(work->record)) ||
+           dk_rbd_recover(work->record, disks, work->order->remarks, error);
+}
+
 /* ---- the whole ---- */
 
 static char *describe(const DkWork *work, const HaLineage *before)
@@ -380,7 +394,7 @@ char *dk_snapshot_rescan(const DkSnapshotOrder *order, const char *use, GError *
     for (guint i = 0; i < lineage->model.disks->len; i++)
         if (!update_disk(&work, &lineage->model, lineage->model.disks->pdata[i], error))
             return NULL;
-    if (!io_snapshots_are_rbd(work.record) && (!dk_marks_retire(&work, error) || !update_record(&work, error)))
+    if (!update_snapshots(&work, error))
         return NULL;
     g_autofree char *after = dk_work_preview(&work), *text = describe(&work, &lineage->model);
     gboolean changed = !g_str_equal(before, after);

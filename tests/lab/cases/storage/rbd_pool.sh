@@ -2,7 +2,7 @@
 # An RBD pool on a real Ceph: from `pool add` to a created VM, snapshots, storage moves, a drain, a power cut and lost OSDs.
 # node3 runs Ceph, so the VMs stay on the other two hosts.
 #
-#   rbd_pool.sh [PART...]    parts: up add create import change snapshots killed frozen backup move failover lost key late space remove leave
+#   rbd_pool.sh [PART...]    parts: up add create import change snapshots killed frozen backup move failover lost key late space remove leave join
 #                            Each needs those before it.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-rbd}
 # shellcheck source=tests/lab/cases/common/lib.sh
@@ -161,7 +161,7 @@ assert_reverted() {
 start_was_refused() { on "$ADMIN" crm_mon -1 | grep 'revert of its disks is unfinished'; }
 
 part_snapshots() {
-    local host
+    local host image
     acknowledged writer >"$WORK/before"
     expect 0 hactl snapshot create writer first
     [[ ! $(comm -23 "$WORK/before" <(snapshot_content vda)) ]] || broken "the snapshot lacks earlier writes"
@@ -170,7 +170,13 @@ part_snapshots() {
     expect 0 hactl migrate writer
     expect 0 hactl snapshot create writer second
     expect 0 hactl snapshot rescan writer
-    expect_out "its snapshots are first, second"
+    expect_out "is up to date: its snapshots are first, second"
+    # The list is then as after the restore of an older definition: it lacks one of Ceph's snapshots, and has a deleted one.
+    expect 0 hactl snapshot create writer gone
+    for image in $(rbd ls --long | grep -o '^[^ ]*@hactl-gone-[^ ]*'); do expect 0 rbd snap rm --no-progress "$image"; done
+    expect 0 hactl snapshot delete writer first --keep-files
+    expect 0 hactl snapshot rescan writer
+    expect_out "was updated: its snapshots are first, second$"
     refused 5 "has snapshots" storage move writer --to /srv/vms
 
     for host in node1 node2; do break_rollback "$host"; done
@@ -375,7 +381,16 @@ part_leave() {
     until_true 60 "node2 has deleted the key" has_no_trace node2
 }
 
-(($#)) || set -- up add create import change snapshots killed frozen backup move failover lost key late space remove leave
+part_join() {
+    expect 0 hactl node add node2=10.71.0.2
+    expect 0 on node2 hactl join node1
+    until_true 120 "node2 is a member again" hactl_ready
+    until_true 90 "every host can use the pool" is_usable
+    expect 0 hactl vm create web2 --image /root/cloud.img --disk 32M --memory 32M --vcpu 1
+    [[ $(vm_node web2) == node2 ]] || expect 0 hactl migrate web2 --to node2
+}
+
+(($#)) || set -- up add create import change snapshots killed frozen backup move failover lost key late space remove leave join
 for part; do
     say "$part"
     "part_$part"

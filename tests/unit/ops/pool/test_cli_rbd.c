@@ -22,6 +22,7 @@
 #include "agent/probe/io_rados.h"
 #include "agent/wire/wire_manifest.h"
 
+#include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
@@ -247,6 +248,72 @@ static void a_missing_pool_is_not_a_missing_image(void **state)
     g_setenv("PATH", before, TRUE);
 }
 
+#define LISTED(id, name) "{\"id\":" #id ",\"name\":\"" name "\",\"timestamp\":\"Fri Jan  8 12:00:00 2027\"}"
+
+/* The record has "kept", in @state. Returns: (transfer full) the names after a rescan; NULL if that fails. */
+static char *rescan(const char *root, const char *vda, const char *vdb, IoSnapshotState state, GString *remarks)
+{
+    DkDisk all[] = {{(char *)"vda", (char *)PATH "/a", .own = TRUE}, {(char *)"vdb", (char *)PATH "/b", .own = TRUE},
+        {(char *)"sda", (char *)"/srv/a.iso"}};
+    g_autoptr(GPtrArray) disks = g_ptr_array_new();
+    g_autofree char *xml = domain_with("");
+    g_autofree char *script =
+        g_strdup_printf("#!/bin/sh\ncase \"$*\" in *' a') echo '[%s]' ;; *' b') echo '[%s]' ;; esac\nexit %d\n", vda,
+            vdb ? vdb : "", vdb ? 0 : ETIMEDOUT);
+    g_autofree char *program = put_file(root, "rbd", script, -1);
+    g_autoptr(IoSnapshots) record = io_snapshots_read(xml);
+    g_autoptr(GError) error = NULL;
+    IoSnapshot *kept = io_snapshots_add(record, "kept");
+
+    assert_int_equal(g_chmod(program, 0700), 0);
+    for (gsize i = 0; i < G_N_ELEMENTS(all); i++)
+        g_ptr_array_add(disks, &all[i]);
+    kept->state = state;
+    io_snapshot_add_disk(kept, "vda", PATH "/a", PATH "/a@hactl-kept-00000001");
+    if (!dk_rbd_drop_lost(record, &error) || !dk_rbd_recover(record, disks, remarks, &error))
+        return NULL;
+    GString *names = g_string_new(NULL);
+    for (guint i = 0; i < record->list->len; i++) {
+        const IoSnapshot *one = record->list->pdata[i];
+        g_string_append_printf(names, "%s%s/%u", i ? " " : "", one->name, one->disks->len);
+        assert_true(one->disks->len == 1 || ABS(one->created_s - 1799409600) <= 14 * 3600);
+    }
+    return g_string_free(names, FALSE);
+}
+
+static void a_rescan_lists_what_ceph_has_of_all_disks(void **state)
+{
+    static const struct {
+        const char *vda, *vdb;
+        IoSnapshotState state;
+        const char *names, *remark;
+    } rows[] = {
+        {LISTED(5, "hactl-kept-00000001"), "", IO_SNAPSHOT_COMPLETE, "kept/1"},
+        {"", "", IO_SNAPSHOT_COMPLETE, ""},
+        {"", "", IO_SNAPSHOT_REVERTING, "kept/1"},
+        {LISTED(8, "hactl-new-2-0000000b") "," LISTED(5, "hactl-kept-00000001") "," LISTED(3, "hactl-old-0000000a"),
+            LISTED(4, "hactl-old-0000000a") "," LISTED(9, "hactl-new-2-0000000b"), IO_SNAPSHOT_COMPLETE,
+            "old/2 kept/1 new-2/2"},
+        {LISTED(6, "hactl-kept-00000002"), LISTED(7, "hactl-kept-00000002"), IO_SNAPSHOT_COMPLETE, "kept/2"},
+        {LISTED(6, "hactl-kept-00000002"), LISTED(7, "hactl-kept-00000002"), IO_SNAPSHOT_CREATING, "kept/1",
+            "has its name"},
+        {"", LISTED(7, "hactl-half-0000000c"), IO_SNAPSHOT_COMPLETE, "", PATH "/b@hactl-half-0000000c stays"},
+        {LISTED(6, "nightly") "," LISTED(8, "hactl-a b-0000000d"),
+            LISTED(7, "nightly") "," LISTED(9, "hactl-a b-0000000d"), IO_SNAPSHOT_COMPLETE, ""},
+        {"", NULL, IO_SNAPSHOT_COMPLETE, NULL},
+    };
+    g_autofree char *before = g_strdup(g_getenv("PATH")), *path = g_strjoin(":", *state, before, NULL);
+    g_setenv("PATH", path, TRUE);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(GString) remarks = g_string_new(NULL);
+        g_autofree char *names = rescan(*state, rows[i].vda, rows[i].vdb, rows[i].state, remarks);
+        if (g_strcmp0(names, rows[i].names) != 0 ||
+            (rows[i].remark ? !strstr(remarks->str, rows[i].remark) : remarks->len))
+            fail_msg("row %zu: %s; %s", i, names ? names : "failed", remarks->str);
+    }
+    g_setenv("PATH", before, TRUE);
+}
+
 static void the_free_space_is_that_of_the_named_pool(void **state)
 {
     const char *df = "{\"stats\":{\"total_bytes\":9},\"pools\":[{\"name\":\"vms2\",\"id\":2,\"stats\":{\"stored\":1,"
@@ -283,6 +350,7 @@ int main(void)
         cmocka_unit_test(a_volume_has_one_name_everywhere),
         cmocka_unit_test(a_half_reverted_vm_must_not_start),
         cmocka_unit_test(a_missing_pool_is_not_a_missing_image),
+        cmocka_unit_test(a_rescan_lists_what_ceph_has_of_all_disks),
         cmocka_unit_test(the_free_space_is_that_of_the_named_pool),
         cmocka_unit_test(only_one_process_is_ever_blocklisted),
     };
