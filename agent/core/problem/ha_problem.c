@@ -323,7 +323,7 @@ static const HaProblem storage[] = {
         "A soft mount can corrupt images, and NFSv3 locks can keep a failed host's VMs down until that host has booted "
         "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and whether recovery has to "
         "wait for the server's lease."},
-    {"image-locks", CHECK, 30, "a failover waits for image locks",
+    {"image-locks", STATUS | CHECK, 30, "a failover waits for image locks",
         "A note for each shared file system other than NFS that holds VM disks. It says how long the VMs of a failed "
         "host wait for the end of that host's locks. An SMB mount without the options nobrl and hard is a warning. "
         "GFS2 or OCFS2 on a host whose DLM cannot confirm a fencing is an error."},
