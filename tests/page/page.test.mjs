@@ -197,6 +197,23 @@ test("storage, fencing and sites are shown host by host", async () => {
     await page.context().close();
 });
 
+test("an RBD pool is shown also while Ceph does not know its free space", async () => {
+    const answer = "/srv/hactl-page/answers/pool_list_--json", path = "rbd://hactl-pool-fast/vms";
+    const seen = (node, state, reason = null) => ({ node, state, reason, latency_us: null, latency_high_us: null, size_bytes: null, free_bytes: null, full_in_s: null });
+    writeFileSync(answer, JSON.stringify({ pools: [{ name: path, named: { name: "fast", kind: "rbd", source: "vms", path, options: null, size_bytes: null, free_bytes: null, vms: ["db1"] },
+        nodes: [seen("node1", "ok"), seen("node2", "lost", "Ceph rejects the key")] }] }));
+    situation("calm");
+    const page = await login(browser, "anna", { admin: true });
+    await open(page, "storage");
+    await row(card(page, "Pools"), /^fast.*Ceph RBD.*available: node1.*unreachable: node2/).getByRole("link").click();
+    await row(page, /node2.*unreachable.*rejects the key/).waitFor();
+    assert.match(await card(page, "Overview").innerText(), /Ceph RBD.*vms.*rbd:\/\/hactl-pool-fast\/vms.*db1/s);
+    assert.doesNotMatch(await text(page), /NaN|null|undefined/);
+    assert.deepEqual(await faults(page, "storage/fast"), []);
+    await page.context().close();
+    rmSync(answer);
+});
+
 test("an update is started, and a halted one is stopped", async () => {
     situation("calm");
     const admin = await login(browser, "anna", { admin: true });
