@@ -7,6 +7,7 @@ declare -A LAB=() IN_CI=() MINUTES=() COMMAND=() OPTIONAL=()
 declare -A CODENAME=([12]=bookworm [13]=trixie)
 ROTATION_CASES=3
 ROTATION_CASE_S=240
+CHUNKS_IN_ALL=3 # of each campaign
 
 debian_number() {
     case $1 in
@@ -43,6 +44,8 @@ group_of() {
     esac
 }
 
+is_in_all() { [[ ${LAB[$1]} != campaigns || ! $1 =~ \.([0-9]+)/ ]] || ((BASH_REMATCH[1] <= CHUNKS_IN_ALL)); }
+
 select_jobs() { # RELEASE NAME...: sets SELECTED, in the order of the table. RELEASE may be empty.
     local release=$1 job name group
     local -A matched=()
@@ -52,6 +55,7 @@ select_jobs() { # RELEASE NAME...: sets SELECTED, in the order of the table. REL
         group=$(group_of "$job")
         for name in "${@:2}"; do
             [[ $name == all || $name == "$group" || $name == "${LAB[$job]}" || $job == "$name" || $job == "$name"[/.]* ]] || continue
+            [[ $name != all ]] || is_in_all "$job" || continue
             matched[$name]=yes
             [[ ${SELECTED[*]: -1} == "$job" ]] || SELECTED+=("$job")
         done
