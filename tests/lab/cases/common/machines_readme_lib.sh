@@ -1,12 +1,14 @@
 # shellcheck shell=bash
-# Parts of machines.sh: the README's installation with BMCs, the watchdog without a disk, and NFS. Three hosts with the
-# recommended token need a core each. With fewer than four cores there are two hosts, a quorum server and a longer token.
+# Parts of machines.sh: the README's installation with BMCs, the watchdog without a disk, and NFS. There are three hosts and
+# one guest; HACTL_LAB_HOSTS=2 gives two and a quorum server. With fewer than four cores the token is longer than recommended.
 # The second corosync link is the admin network, so a host that is cut off can still write to its disks.
 # shellcheck disable=SC2034
 
 README_FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/10\.1\.0\./10.70.0./g; s/10\.0\.9\./10.70.0.20/; s|10.0.3.9:/vms|10.73.0.100:/srv/vms|'
 README_FOR_THE_LAB+='; s/username=admin/username=lab/'
-((HOSTS == 3)) || README_FOR_THE_LAB+='; s/ node3=[0-9.,]*/ --token 8s/'
+((HOSTS == 3)) || README_FOR_THE_LAB+='; s/ node3=[0-9.,]*//'
+FEW_CORES=$(($(nproc) < 4))
+((!FEW_CORES)) || README_FOR_THE_LAB+='; s/ init / init --token 8s /'
 START_WITHIN_S=10 # of the fencing
 LEASE_S=180
 
@@ -35,7 +37,7 @@ part_readme_up() {
 part_readme_cluster() {
     local host
     type_on node1 "$(readme_command init)"
-    ((HOSTS == 3)) || rest_idle_token
+    ((!FEW_CORES)) || rest_idle_token
     for host in $(hosts | tail -n +2); do type_on "$host" "$(readme_command join)"; done
 }
 
@@ -49,7 +51,7 @@ part_readme_server() {
 part_readme_bmcs() {
     local n
     for n in $(seq "$HOSTS"); do type_on node1 "$(readme_command 'fence add' | sed -E "s/(n|node|\.20)3/\1$n/g")"; done
-    ((HOSTS == 3)) || for n in 1 2; do monitor_hourly "n$n"; done
+    ((!FEW_CORES)) || for n in $(seq "$HOSTS"); do monitor_hourly "n$n"; done
 }
 
 part_readme_watchdog() {
