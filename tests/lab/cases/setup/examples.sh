@@ -20,11 +20,14 @@ example() { # NUMBER
     for command in "${commands[@]}"; do type_in "$command"; done
 }
 are_apart() { all_run && [[ $(vm_node web1) != "$(vm_node web2)" ]]; }
+# Until hactld has measured the VMs' CPU time, a plan gives its reasons in other words.
+plans_by_load() { hactl drain node3 --dry-run | grep 'CPU .* busy'; }
 evacuated() { events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "evacuation-done")'; }
 
 begin_watched
 example 1
 until_true 120 "the group's VMs run on different hosts" are_apart
+until_true 300 "the load is measured" plans_by_load
 example 2
 empty node3 || fail "the drain has left VMs"
 expect 0 hactl undrain node3 --return
