@@ -9,6 +9,8 @@
 #include "agent/wire/wire_job.h"
 #include "agent/wire/wire_note.h"
 
+#include <unistd.h>
+
 const Hactl__ViewNode *cli_view_node(const Hactl__View *view, const char *name)
 {
     for (gsize i = 0; name && i < view->n_nodes; i++)
@@ -65,11 +67,17 @@ const char *cli_view_reason(const Hactl__ViewVm *vm)
     return ha_note_reason_text((HaReason)vm->move_reason, vm->move_alert, vm->move_failback);
 }
 
+static gboolean is_this_process(const Hactl__View *view, const Hactl__Job *job)
+{
+    return job->pid == (guint32)getpid() && g_strcmp0(job->node, view->self) == 0;
+}
+
 GPtrArray *cli_view_jobs_on(const Hactl__View *view, const char *node)
 {
     GPtrArray *jobs = ha_jobs_new();
     for (gsize i = 0; i < view->n_jobs; i++)
-        if (view->jobs[i]->state == HA_JOB_RUNNING && g_strcmp0(view->jobs[i]->node, node) == 0)
+        if (view->jobs[i]->state == HA_JOB_RUNNING && g_strcmp0(view->jobs[i]->node, node) == 0 &&
+            !is_this_process(view, view->jobs[i]))
             g_ptr_array_add(jobs, wire_record_read(&wire_job, view->jobs[i]));
     return jobs;
 }

@@ -41,8 +41,8 @@ char *cli_view_alert(const Hactl__ViewNode *node);
 /** cli_view_reason - why @vm moves, for people. Returns: static. */
 const char *cli_view_reason(const Hactl__ViewVm *vm);
 
-/** cli_view_jobs_on - the jobs that are running on @node, which its reboot would interrupt. Returns: (transfer full)
- * HaJob*. */
+/** cli_view_jobs_on - the jobs that are running on @node, which its reboot would interrupt. A job that drains
+ * hosts itself is not told to wait for itself. Returns: (transfer full) HaJob*. */
 GPtrArray *cli_view_jobs_on(const Hactl__View *view, const char *node);
 
 /** cli_view_definition_waits - does it run with another definition than it will be started with? */

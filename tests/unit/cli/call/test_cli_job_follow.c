@@ -8,12 +8,14 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
+#include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_job.h"
 #include "tests/unit/support/cli_film.h"
 #include "tests/unit/support/cli_schema.h"
 
 #include <signal.h>
 #include <string.h>
+#include <unistd.h>
 
 #define ID "3fa81c07"
 
@@ -205,6 +207,26 @@ static void a_viewer_learns_which_role_the_output_needs(void **state)
 
 /* ---- other work on a drained host ---- */
 
+static void a_job_is_no_obstacle_to_its_own_drain(void **state)
+{
+    static const struct {
+        const char *self;
+        guint32 pid_offset;
+        guint listed;
+    } rows[] = {{"node3", 0, 0}, {"node3", 1, 1}, {"node1", 0, 1}};
+    g_auto(Film) film;
+    film_init(&film);
+    add_job(&film, HA_JOB_RUNNING, 0);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Hactl__View view = film.cluster->view;
+        view.self = (char *)rows[i].self;
+        job.has_pid = TRUE;
+        job.pid = (guint32)getpid() + rows[i].pid_offset;
+        g_autoptr(GPtrArray) listed = cli_view_jobs_on(&view, "node3");
+        assert_int_equal(listed->len, rows[i].listed);
+    }
+}
+
 static void a_host_that_runs_a_job_is_not_called_empty(void **state)
 {
     g_auto(Film) film;
@@ -330,6 +352,7 @@ int main(void)
         cmocka_unit_test(an_update_that_was_stopped_is_partial),
         cmocka_unit_test(a_job_ends_with_the_status_of_its_command),
         cmocka_unit_test(a_viewer_learns_which_role_the_output_needs),
+        cmocka_unit_test(a_job_is_no_obstacle_to_its_own_drain),
         cmocka_unit_test(a_host_that_runs_a_job_is_not_called_empty),
         cmocka_unit_test(a_plan_names_the_moves_that_are_under_way),
         cmocka_unit_test(balance_has_a_result),
