@@ -1,6 +1,7 @@
 # shellcheck shell=bash
-# Parts of machines.sh: the README's installation with BMCs, the watchdog without a disk, and NFS. There are three hosts and
-# one guest; HACTL_LAB_HOSTS=2 gives two and a quorum server. With fewer than four cores the token is longer than recommended.
+# Parts of machines.sh: the README's installation with BMCs, the watchdog without a disk, and NFS. Three hosts with the
+# recommended token need a core each. With fewer than four cores the token is longer, and there are two hosts and a quorum
+# server unless HACTL_LAB_HOSTS is 3.
 # The second corosync link is the admin network, so a host that is cut off can still write to its disks.
 # shellcheck disable=SC2034
 

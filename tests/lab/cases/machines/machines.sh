@@ -14,7 +14,7 @@ HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/../common/lib.sh"
 
 HOSTS=2
-[[ ${1-} != readme* ]] || HOSTS=${HACTL_LAB_HOSTS:-3}
+[[ ${1-} != readme* ]] || HOSTS=${HACTL_LAB_HOSTS:-$(($(nproc) < 4 ? 2 : 3))}
 TOKEN_MS=${HACTL_LAB_TOKEN_MS:-20000} # an emulated host stalls for seconds
 FILL_MIB=16
 declare -A DISK=([nfs1]=nas [nfs2]=nas [aio1]=nas [lun1]=iscsi [squash1]=squash [lv1]=nas) BOOTS=()
