@@ -372,7 +372,8 @@ char *ha_power_text(HaPower power)
         return g_strdup_printf("VMs wait for an administrator: %s", text);
     if (!power.recovery_s)
         return g_strdup("VMs restart elsewhere, if the fence device has power of its own");
-    return g_strdup_printf("VMs restart elsewhere within %u s (%s)", power.recovery_s, text);
+    return g_strdup_printf(
+        "VMs begin to start elsewhere within %u s (%s), or later if the hosts are overloaded", power.recovery_s, text);
 }
 
 HaRemedy ha_power_remedy(HaPowerWay way)

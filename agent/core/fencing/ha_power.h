@@ -29,7 +29,7 @@ typedef enum {
 
 typedef struct {
     HaPowerWay way;
-    guint32 recovery_s; /* at most so long from the power loss until the VMs begin to start; 0: not known */
+    guint32 recovery_s; /* the timeouts from the power loss until the VMs begin to start, summed; 0: not known */
 } HaPower;
 
 /** ha_power_recovery - @view: with a config. */
@@ -85,7 +85,7 @@ HaPowerFault ha_power_fault(const HaConfig *config, const char *node, const HaSb
 gboolean ha_power_recovers(HaPowerWay way);
 /** ha_power_word - for JSON. Static. */
 const char *ha_power_word(HaPowerWay way);
-/** ha_power_text - "VMs restart elsewhere within 26 s (watchdog)". @power: not UNKNOWN. Returns: (transfer full). */
+/** ha_power_text - "VMs begin to start elsewhere within 26 s ...". @power: not UNKNOWN. Returns: (transfer full). */
 char *ha_power_text(HaPower power);
 HaRemedy ha_power_remedy(HaPowerWay way);
 
