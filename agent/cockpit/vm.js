@@ -95,7 +95,7 @@ const SNAPSHOTS = () => ({
     deleting : [ "warn", _("being deleted") ],
     reverting : [ "warn", _("being reverted to") ]
 });
-const consistency = snapshot => !snapshot.running ? _("VM was off") : snapshot.frozen ? _("file systems frozen") : _("crash-consistent");
+const consistency = snapshot => snapshot.guest_unknown ? _("unknown") : !snapshot.running ? _("VM was off") : snapshot.frozen ? _("file systems frozen") : _("crash-consistent");
 
 const snapshots = ({ snapshots: all }) => table([
     [_("Name"), snapshot => snapshot.name], [_("Created"), snapshot => snapshot.created_s && moment(snapshot.created_s), "tight"], [_("State"), snapshot => badgeOf(SNAPSHOTS(), snapshot.state), "tight"],

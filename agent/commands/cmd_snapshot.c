@@ -233,7 +233,7 @@ static char *later_names(const IoSnapshots *snapshots, guint index)
 static gboolean ask(
     const CliSnapshotOrder *order, const IoSnapshot *snapshot, const char *later, const char *others, GError **error)
 {
-    g_autofree char *when = cli_format_clock(snapshot->created_s, 0);
+    g_autofree char *when = snapshot->created_s ? cli_format_clock(snapshot->created_s, 0) : g_strdup("the snapshot");
     char line[HA_VM_NAME_MAX + 16] = "";
 
     fprintf(stderr,

@@ -131,7 +131,8 @@ static void read_snapshot(const xmlNode *node, IoSnapshot *snapshot)
     snapshot->description = io_xml_copy_content(io_xml_child(node, "description"));
     snapshot->created_s = io_xml_attr_int(node, "created", 0);
     snapshot->state = read_state(node);
-    snapshot->running = io_xml_attr_is(node, "running", "yes");
+    snapshot->guest_unknown = io_xml_attr_is(node, "running", "unknown");
+    snapshot->running = snapshot->guest_unknown || io_xml_attr_is(node, "running", "yes");
     snapshot->frozen = io_xml_attr_is(node, "frozen", "yes");
     snapshot->firmware_hash = io_xml_copy_attr(firmware, "sha256");
     if (snapshot->firmware_hash && encoded && *encoded) {
@@ -212,7 +213,7 @@ static void write_snapshot(xmlNode *record, const IoSnapshot *snapshot)
     set(node, "name", snapshot->name);
     set(node, "created", created);
     set(node, "state", state_words[snapshot->state]);
-    set(node, "running", snapshot->running ? "yes" : "no");
+    set(node, "running", snapshot->guest_unknown ? "unknown" : snapshot->running ? "yes" : "no");
     set(node, "frozen", snapshot->frozen ? "yes" : "no");
     if (snapshot->description)
         add_line(node, "\n        ", "description", snapshot->description);

@@ -39,12 +39,13 @@ typedef struct {
 typedef struct {
     char *name;
     char *description; /* nullable */
-    gint64 created_s;  /* Unix time */
+    gint64 created_s;  /* Unix time; 0: unknown */
     IoSnapshotState state;
     gboolean running, frozen;
-    GPtrArray *disks;    /* IoSnapshotDisk* */
-    char *firmware_hash; /* nullable: as io_firmware_pack has it */
-    GBytes *firmware;    /* nullable, also with a hash: the content */
+    gboolean guest_unknown; /* a rescan has found it in Ceph; it counts as running, which promises the least */
+    GPtrArray *disks;       /* IoSnapshotDisk* */
+    char *firmware_hash;    /* nullable: as io_firmware_pack has it */
+    GBytes *firmware;       /* nullable, also with a hash: the content */
 } IoSnapshot;
 
 typedef struct {

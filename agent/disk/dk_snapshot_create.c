@@ -124,7 +124,7 @@ static gboolean define(DkWork *work, const GPtrArray *disks, IoSnapshot *snapsho
 
 static gboolean define_rbd(DkWork *work, const GPtrArray *disks, IoSnapshot *snapshot, GError **error)
 {
-    dk_rbd_add(snapshot, disks);
+    dk_rbd_add(snapshot, disks, g_random_int());
     return copy_firmware(work, snapshot, error) && check_size(work, error) && dk_work_check(work, error) &&
            dk_work_write(work, error);
 }

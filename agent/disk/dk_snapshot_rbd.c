@@ -6,23 +6,15 @@
 #include "agent/core/settings/ha_rbd.h"
 #include "agent/image/io_rbd.h"
 
-#include <string.h>
 #include <time.h>
 
 #define TAKE_MS 20000U  /* for one disk, while the guest cannot write */
 #define REQUEST_S "120" /* a rollback takes as long as it needs, but none of its requests to Ceph may hang */
 
-/* Returns: borrowed: Ceph's name of the snapshot. */
-static const char *name_of(const IoSnapshotDisk *disk)
-{
-    const char *at = strrchr(disk->overlay, '@');
-    return at ? at + 1 : "";
-}
-
 /* @verb: of `rbd snap`. A snapshot that is gone already needs no "rm". */
 static gboolean run(const IoSnapshotDisk *disk, const char *verb, guint timeout_ms, GError **error)
 {
-    const char *const words[] = {"snap", verb, "--no-progress", "--snap", name_of(disk), "--rados-osd-op-timeout",
+    const char *const words[] = {"snap", verb, "--no-progress", "--snap", dk_rbd_name(disk), "--rados-osd-op-timeout",
         REQUEST_S, "--rados-mon-op-timeout", REQUEST_S, NULL};
     g_autoptr(GError) why = NULL;
     g_autoptr(IoRbd) rbd = io_rbd_of_path(disk->image, &why);
@@ -43,17 +35,6 @@ static gboolean run_all(const IoSnapshot *snapshot, const char *verb, guint time
 
 /* ---- create ---- */
 
-void dk_rbd_add(IoSnapshot *snapshot, const GPtrArray *disks)
-{
-    guint32 number = g_random_int();
-    for (guint i = 0; i < disks->len; i++) {
-        const DkDisk *disk = disks->pdata[i];
-        g_autofree char *name = g_strdup_printf("%s@hactl-%s-%08x", disk->name, snapshot->name, number);
-        if (disk->own)
-            io_snapshot_add_disk(snapshot, disk->target, disk->name, name);
-    }
-}
-
 gboolean dk_rbd_take(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError **error)
 {
     if (!work->order->running)
@@ -72,38 +53,43 @@ gboolean dk_rbd_take(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError
 
 /* ---- revert ---- */
 
-/* Returns: (transfer full) JsonObject*: Ceph's snapshots of @image; none if the image is gone. */
-static GPtrArray *list_in_ceph(const char *target, const char *image, GError **error)
+/* rbd prints local time, as ctime() does. */
+static gint64 parse_time_s(const char *text)
+{
+    struct tm local = {.tm_isdst = -1};
+    return strptime(text, "%a %b %d %H:%M:%S %Y", &local) ? mktime(&local) : 0;
+}
+
+static void add_listed(gpointer object, gpointer listed)
+{
+    DkRbdListed one = {g_strdup(json_object_get_string_member_with_default(object, "name", "")),
+        json_object_get_int_member_with_default(object, "id", G_MAXINT64),
+        parse_time_s(json_object_get_string_member_with_default(object, "timestamp", ""))};
+    g_array_append_val(listed, one);
+}
+
+/* Returns: (transfer full) DkRbdListed: Ceph's snapshots of @image; none if the image is gone. */
+static GArray *list_in_ceph(const char *target, const char *image, GError **error)
 {
     g_autoptr(GError) why = NULL;
     g_autoptr(IoRbd) rbd = io_rbd_of_path(image, &why);
     const char *const words[] = {"snap", "ls", "--", rbd ? rbd->image : NULL, NULL};
-    GPtrArray *listed = rbd ? io_rbd_list(rbd, words, IO_RBD_QUICK_MS, &why) : NULL;
-    if (listed || io_rbd_is_missing(why))
-        return listed ? listed : g_ptr_array_new();
-    dk_plan_accept(g_strdup_printf("disk %s: %s", target, why->message), error);
-    return NULL;
-}
-
-static const char *text_of(JsonObject *listed, const char *key)
-{
-    return json_object_get_string_member_with_default(listed, key, "");
-}
-
-/* Returns: Ceph's ID of that snapshot, which grows with each one; 0 if it is not listed. */
-static gint64 id_in(const GPtrArray *listed, const char *name)
-{
-    for (guint i = 0; i < listed->len; i++)
-        if (g_str_equal(text_of(listed->pdata[i], "name"), name))
-            return json_object_get_int_member_with_default(listed->pdata[i], "id", G_MAXINT64);
-    return 0;
+    g_autoptr(GPtrArray) objects = rbd ? io_rbd_list(rbd, words, IO_RBD_QUICK_MS, &why) : NULL;
+    if (!objects && !io_rbd_is_missing(why)) {
+        dk_plan_accept(g_strdup_printf("disk %s: %s", target, why->message), error);
+        return NULL;
+    }
+    GArray *listed = dk_rbd_list_new();
+    if (objects)
+        g_ptr_array_foreach(objects, add_listed, listed);
+    return listed;
 }
 
 static gboolean find_in_ceph(const IoSnapshotDisk *disk, gboolean *ret_found, GError **error)
 {
-    g_autoptr(GPtrArray) listed = list_in_ceph(disk->target, disk->image, error);
+    g_autoptr(GArray) listed = list_in_ceph(disk->target, disk->image, error);
     if (listed)
-        *ret_found = id_in(listed, name_of(disk)) != 0;
+        *ret_found = dk_rbd_list_find(listed, dk_rbd_name(disk)) != NULL;
     return listed != NULL;
 }
 
@@ -233,100 +219,25 @@ gboolean dk_rbd_drop_lost(IoSnapshots *record, GError **error)
     return TRUE;
 }
 
-/* The reverse of dk_rbd_add. Returns: (transfer full); NULL for a snapshot that hactl has not taken. */
-static char *parse_name(const char *ceph_name)
+static void clear_disk(gpointer disk)
 {
-    g_autoptr(GRegex) form = g_regex_new("^hactl-(.+)-[0-9a-f]{8}$", G_REGEX_DOLLAR_ENDONLY | G_REGEX_RAW, 0, NULL);
-    g_autoptr(GMatchInfo) match = NULL;
-    g_autofree char *name = g_regex_match(form, ceph_name, 0, &match) ? g_match_info_fetch(match, 1) : NULL;
-    g_autofree char *invalid = name ? dk_snapshot_check_text(name, NULL) : NULL;
-    return invalid ? NULL : g_steal_pointer(&name);
-}
-
-/* rbd prints local time, as ctime() does. */
-static gint64 parse_time_s(const char *text)
-{
-    struct tm local = {.tm_isdst = -1};
-    return strptime(text, "%a %b %d %H:%M:%S %Y", &local) ? mktime(&local) : 0;
-}
-
-/* The VM's own disks, and what Ceph lists for each. */
-typedef struct {
-    GPtrArray *disks;  /* DkDisk*, borrowed */
-    GPtrArray *listed; /* GPtrArray* of list_in_ceph, in the same order */
-} Found;
-
-static gboolean is_on_all_disks(const Found *found, const char *ceph_name)
-{
-    for (guint i = 0; i < found->listed->len; i++)
-        if (!id_in(found->listed->pdata[i], ceph_name))
-            return FALSE;
-    return TRUE;
-}
-
-static gboolean is_older(const Found *found, const char *ceph_name, const IoSnapshot *other)
-{
-    for (guint i = 0; i < found->disks->len; i++) {
-        const IoSnapshotDisk *disk = io_snapshot_disk(other, ((const DkDisk *)found->disks->pdata[i])->target);
-        gint64 other_id = disk ? id_in(found->listed->pdata[i], name_of(disk)) : 0;
-        if (other_id)
-            return id_in(found->listed->pdata[i], ceph_name) < other_id;
-    }
-    return FALSE;
-}
-
-static void insert(IoSnapshots *record, const Found *found, const char *name, JsonObject *listed)
-{
-    const char *ceph_name = text_of(listed, "name");
-    GPtrArray *list = record->list;
-    guint index = 0;
-    while (index < list->len && !is_older(found, ceph_name, list->pdata[index]))
-        index++;
-    IoSnapshot *snapshot = io_snapshots_add(record, name);
-    snapshot->created_s = parse_time_s(text_of(listed, "timestamp"));
-    snapshot->running = TRUE; /* Ceph does not say, and this promises the least */
-    for (guint i = 0; i < found->disks->len; i++) {
-        const DkDisk *disk = found->disks->pdata[i];
-        g_autofree char *overlay = g_strconcat(disk->name, "@", ceph_name, NULL);
-        io_snapshot_add_disk(snapshot, disk->target, disk->name, overlay);
-    }
-    g_ptr_array_insert(list, (gint)index, g_ptr_array_steal_index(list, list->len - 1));
-}
-
-static void recover(IoSnapshots *record, const Found *found, const DkDisk *disk, JsonObject *listed, GString *remarks)
-{
-    const char *ceph_name = text_of(listed, "name");
-    g_autofree char *name = parse_name(ceph_name);
-    const IoSnapshot *known = name ? io_snapshots_find(record, name, NULL) : NULL;
-    const IoSnapshotDisk *recorded = known ? io_snapshot_disk(known, disk->target) : NULL;
-    if (!name || (recorded && g_str_equal(name_of(recorded), ceph_name)))
-        return;
-    if (!known && is_on_all_disks(found, ceph_name))
-        insert(record, found, name, listed);
-    else
-        g_string_append_printf(remarks, "%s@%s stays in Ceph, but is not added to the list: %s\n", disk->name,
-            ceph_name, known ? "another snapshot has its name" : "some of the VM's disks do not have it");
+    g_array_unref(((DkRbdDisk *)disk)->listed);
 }
 
 gboolean dk_rbd_recover(IoSnapshots *record, const GPtrArray *disks, GString *remarks, GError **error)
 {
-    g_autoptr(GPtrArray) own = g_ptr_array_new();
-    g_autoptr(GPtrArray) lists = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
+    g_autoptr(GArray) own = g_array_new(FALSE, FALSE, sizeof(DkRbdDisk));
+    g_array_set_clear_func(own, clear_disk);
     for (guint i = 0; i < disks->len; i++) {
-        DkDisk *disk = disks->pdata[i];
+        const DkDisk *disk = disks->pdata[i];
         if (!disk->own)
             continue;
-        GPtrArray *listed =
-            ha_rbd_is_pooled(disk->name) ? list_in_ceph(disk->target, disk->name, error) : g_ptr_array_new();
-        if (!listed)
+        DkRbdDisk found = {
+            disk, ha_rbd_is_pooled(disk->name) ? list_in_ceph(disk->target, disk->name, error) : dk_rbd_list_new()};
+        if (!found.listed)
             return FALSE;
-        g_ptr_array_add(own, disk);
-        g_ptr_array_add(lists, listed);
+        g_array_append_val(own, found);
     }
-    for (guint i = 0; i < own->len; i++) {
-        const GPtrArray *listed = lists->pdata[i];
-        for (guint j = 0; j < listed->len; j++)
-            recover(record, &(Found){own, lists}, own->pdata[i], listed->pdata[j], remarks);
-    }
+    dk_rbd_add_missing(record, own, remarks);
     return TRUE;
 }

@@ -9,10 +9,8 @@
 #ifndef DK_SNAPSHOT_RBD_H
 #define DK_SNAPSHOT_RBD_H
 
+#include "agent/disk/dk_snapshot_rbd_rule.h"
 #include "agent/disk/dk_snapshot_work.h"
-
-/** dk_rbd_add - give the new @snapshot the VM's own @disks (DkDisk*). Nothing is written. */
-void dk_rbd_add(IoSnapshot *snapshot, const GPtrArray *disks);
 
 /** dk_rbd_take - have Ceph take it, of all disks at one moment of the guest. Sets snapshot->frozen. */
 gboolean dk_rbd_take(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError **error);
@@ -33,11 +31,7 @@ gboolean dk_rbd_delete(DkWork *work, guint index, GError **error);
  * unfinished one stays, because its state may be what keeps a half-reverted VM from starting. */
 gboolean dk_rbd_drop_lost(IoSnapshots *record, GError **error);
 
-/**
- * dk_rbd_recover - add the snapshots that hactl has taken of @disks (DkDisk*), and that @record lacks. Changes nothing
- * in Ceph. One that is not on all of the VM's own disks may be half created or half deleted, and a revert to it would
- * leave disks of different ages, so it only gets a line in @remarks.
- */
+/** dk_rbd_recover - dk_rbd_add_missing for the VM's @disks (DkDisk*). Changes nothing in Ceph. */
 gboolean dk_rbd_recover(IoSnapshots *record, const GPtrArray *disks, GString *remarks, GError **error);
 
 #endif

@@ -61,6 +61,7 @@ static void add_snapshot(JsonBuilder *json, const IoSnapshot *snapshot)
     cli_json_text(json, "state", io_snapshot_state_word(snapshot->state));
     cli_json_bool(json, "running", snapshot->running);
     cli_json_bool(json, "frozen", snapshot->frozen);
+    cli_json_bool(json, "guest_unknown", snapshot->guest_unknown);
     cli_json_bool(json, "firmware", snapshot->firmware_hash != NULL);
     json_builder_set_member_name(json, "disks");
     json_builder_begin_array(json);
@@ -97,6 +98,13 @@ static char *disks_of(const IoSnapshot *snapshot)
     return g_string_free(text, FALSE);
 }
 
+static const char *guest_of(const IoSnapshot *snapshot)
+{
+    if (snapshot->guest_unknown)
+        return "unknown";
+    return snapshot->frozen ? "frozen" : snapshot->running ? "running" : "stopped";
+}
+
 void cli_snapshot_table(const CliStyle *style, const IoSnapshots *snapshots, GString *out)
 {
     static const char *const headings[] = {"NAME", "CREATED", "STATE", "GUEST", "DISKS"};
@@ -109,10 +117,10 @@ void cli_snapshot_table(const CliStyle *style, const IoSnapshots *snapshots, GSt
         const IoSnapshot *one = snapshots->list->pdata[i];
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, one->name);
-        cli_table_take(table, CLI_PLAIN, cli_format_clock(one->created_s, 0));
+        cli_table_take(table, CLI_PLAIN, one->created_s ? cli_format_clock(one->created_s, 0) : g_strdup("unknown"));
         cli_table_cell(
             table, one->state == IO_SNAPSHOT_COMPLETE ? CLI_PLAIN : CLI_WARN, io_snapshot_state_word(one->state));
-        cli_table_cell(table, CLI_PLAIN, one->frozen ? "frozen" : one->running ? "running" : "stopped");
+        cli_table_cell(table, CLI_PLAIN, guest_of(one));
         cli_table_take(table, CLI_PLAIN, disks_of(one));
         cli_table_cell(table, CLI_PLAIN, one->description);
     }

@@ -61,6 +61,18 @@ static void the_record_is_read_back(void **state)
     assert_string_equal(again, xml);
 }
 
+static void an_unknown_state_of_the_guest_stays_unknown(void **state)
+{
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(DOMAIN);
+    io_snapshots_add(snapshots, "found")->guest_unknown = TRUE;
+    io_snapshots_add(snapshots, "taken")->running = TRUE;
+    g_autofree char *xml = io_snapshots_write(DOMAIN, snapshots), *summary = io_snapshots_summary(xml);
+    g_autoptr(IoSnapshots) told = io_snapshots_read(summary);
+    const IoSnapshot *found = io_snapshots_find(told, "found", NULL), *taken = io_snapshots_find(told, "taken", NULL);
+    assert_true(found->guest_unknown && found->running && !found->frozen);
+    assert_true(!taken->guest_unknown && taken->running);
+}
+
 static void the_record_goes_no_further_than_it_must(void **state)
 {
     g_autofree char *xml = with_snapshot(), *summary = io_snapshots_summary(xml);
@@ -185,6 +197,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_record_is_read_back),
+        cmocka_unit_test(an_unknown_state_of_the_guest_stays_unknown),
         cmocka_unit_test(the_record_goes_no_further_than_it_must),
         cmocka_unit_test(the_leader_sees_edits_that_would_lose_it),
         cmocka_unit_test(a_snapshot_needs_no_restart),

@@ -177,6 +177,9 @@ part_snapshots() {
     expect 0 hactl snapshot delete writer first --keep-files
     expect 0 hactl snapshot rescan writer
     expect_out "was updated: its snapshots are first, second$"
+    expect 0 hactl snapshot list writer
+    expect_out "^first  *20[0-9-]* [0-9:]*  *complete  *unknown "
+    expect_out "^second .* complete  *running "
     refused 5 "has snapshots" storage move writer --to /srv/vms
 
     for host in node1 node2; do break_rollback "$host"; done

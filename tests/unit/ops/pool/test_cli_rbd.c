@@ -216,9 +216,9 @@ static void a_half_reverted_vm_must_not_start(void **state)
     g_autoptr(GPtrArray) disks = dk_domain_disks(bare);
     g_autoptr(IoSnapshots) record = io_snapshots_read(bare);
     IoSnapshot *snapshot = io_snapshots_add(record, "first");
-    dk_rbd_add(snapshot, disks);
+    dk_rbd_add(snapshot, disks, 1);
     io_snapshots_add(record, "second");
-    dk_rbd_add(record->list->pdata[1], disks);
+    dk_rbd_add(record->list->pdata[1], disks, 2);
     assert_true(io_snapshots_are_rbd(record));
     for (snapshot->state = 0; snapshot->state < IO_SNAPSHOT_STATES; snapshot->state++) {
         g_autofree char *xml = io_snapshots_write(bare, record);
@@ -276,6 +276,7 @@ static char *rescan(const char *root, const char *vda, const char *vdb, IoSnapsh
     for (guint i = 0; i < record->list->len; i++) {
         const IoSnapshot *one = record->list->pdata[i];
         g_string_append_printf(names, "%s%s/%u", i ? " " : "", one->name, one->disks->len);
+        assert_int_equal(one->guest_unknown, one->disks->len == 2);
         assert_true(one->disks->len == 1 || ABS(one->created_s - 1799409600) <= 14 * 3600);
     }
     return g_string_free(names, FALSE);
