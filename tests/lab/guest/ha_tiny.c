@@ -526,14 +526,14 @@ static void touch_pages(uint32_t pages)
     }
 }
 
-/* One page of every 64 KiB, which is what the host maps for one page fault. */
+/* The step exceeds the 64 KiB that the host maps for one page fault. It is prime, so every page has its turn. */
 static void sweep_pages(uint32_t mib)
 {
     static uint32_t page;
     volatile uint8_t *memory = (volatile uint8_t *)HA_TINY_FILL_FROM;
 
     for (uint32_t i = 0; mib && i < SWEEP_PAGES; i++) {
-        page = (page + 16U) % ((mib << 20U) / PAGE_BYTES);
+        page = (page + 17U) % ((mib << 20U) / PAGE_BYTES);
         (void)memory[page * PAGE_BYTES];
     }
 }
