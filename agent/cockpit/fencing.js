@@ -20,7 +20,7 @@ const POWER = () => ({
 
 export function powerLoss({ power_loss: way, power_loss_recovery_s: seconds }) {
     const [, , why] = POWER()[way] || [];
-    return [badgeOf(POWER(), way), el("div", { class: "soft" }, dotted([why, seconds && _("within $0", duration(seconds * 1000))]))];
+    return [badgeOf(POWER(), way), el("div", { class: "soft" }, dotted([why, seconds && _("they begin to start within $0, or later if the hosts are overloaded", duration(seconds * 1000))]))];
 }
 
 const DEVICES = () => ({ started: ["good", _("running")], stopped: ["off", _("stopped")], failed: ["bad", _("failed")], disabled: ["warn", _("disabled")] });
