@@ -148,12 +148,35 @@ static void a_revert_needs_consent(void **state)
     assert_int_equal(cluster.order.later, 1);
 }
 
+/* As a rescan records one of which Ceph gives no time. */
+static void what_is_unknown_of_a_snapshot_is_not_made_up(void **state)
+{
+    g_auto(Cluster) cluster;
+    cluster_init(&cluster);
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(DOMAIN);
+    IoSnapshot *found = io_snapshots_add(snapshots, "found");
+    found->guest_unknown = TRUE;
+    io_snapshot_add_disk(found, "vda", "/p/1", "/p/2");
+    g_free(cluster.xml);
+    cluster.xml = io_snapshots_write(DOMAIN, snapshots);
+    g_autoptr(CliServer) server = cli_server_new(serve, &cluster);
+    g_auto(Run) json = HACTL(server, "snapshot", "list", "vm1", "--json"),
+                text = HACTL(server, "snapshot", "list", "vm1"),
+                asked = HACTL(server, "snapshot", "revert", "vm1", "found");
+    assert_schema("snapshot-list.json", &json);
+    assert_true(g_regex_match_simple("\"guest_unknown\" *: *true", json.out, 0, 0));
+    assert_true(g_regex_match_simple("\"created_s\" *: *0,", json.out, 0, 0));
+    assert_true(g_regex_match_simple("\nfound +unknown +complete +unknown +vda", text.out, 0, 0));
+    assert_non_null(strstr(asked.err, "has written since the snapshot will be lost"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(snapshots_are_listed),
         cmocka_unit_test(the_vms_host_does_the_work),
         cmocka_unit_test(a_revert_needs_consent),
+        cmocka_unit_test(what_is_unknown_of_a_snapshot_is_not_made_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -69,6 +69,11 @@ static void assert_power(xmlDoc *cib, HaSbd sbd, const char *node, const char *w
     HaPower power = ha_power_recovery(view, node);
     assert_string_equal(ha_power_word(power.way), word);
     assert_int_equal(power.recovery_s, recovery_s);
+    if (recovery_s) {
+        g_autofree char *text = ha_power_text(power);
+        g_autofree char *pattern = g_strdup_printf("VMs begin to start * within %u s *overloaded", recovery_s);
+        assert_true(g_pattern_match_simple(pattern, text));
+    }
 }
 
 static void assert_levels(xmlDoc *cib, const char *node, const char *expected)
