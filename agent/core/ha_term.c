@@ -5,6 +5,7 @@
 #include "agent/core/ha_leader.h"
 
 #define TERM_PAUSE_MS 2000
+#define TERM_SHOWN_MS 5000  /* after this, a term that the CIB does not show was lost with a replaced CIB */
 #define TERM_ANSWER_MS 2000 /* after this, the CIB that shows the term counts as the answer to its write */
 
 void ha_term_repeat_notes(HaCore *core, GPtrArray *effects)
@@ -52,6 +53,9 @@ static gboolean introduced(HaCore *core, GPtrArray *effects)
 static void begin_term(HaCore *core, GPtrArray *effects)
 {
     core->term_effect = 0;
+    /* A replaced CIB has made a used term available again. Its note ids would count as known, so the next is taken. */
+    if (ha_note_term(ha_memory_newest(core->memory)) >= core->term_asked)
+        return;
     core->my_term = core->term_asked; /* the CIB that shows it may have come first */
     core->term_seen = MAX(core->term_seen, core->my_term);
     ha_term_repeat_notes(core, effects); /* who joined while nobody led heard nothing */
@@ -99,6 +103,16 @@ static gboolean lacks_notes(HaCore *core)
     return FALSE;
 }
 
+/* When partitions merge, Pacemaker may replace the CIB with a copy from before the term, which then never shows. */
+static gboolean awaits_cib(HaCore *core)
+{
+    gint64 until_ms = core->introduced_ms + TERM_SHOWN_MS;
+    if (core->my_term <= core->view->config->term || core->view->now_ms >= until_ms)
+        return FALSE;
+    ha_wake_at(core, until_ms);
+    return TRUE;
+}
+
 /* The write under way belongs to a leadership that is over; whoever asked asks again. */
 static void step_down(HaCore *core, GPtrArray *effects)
 {
@@ -130,9 +144,7 @@ gboolean ha_term_lead(HaCore *core, GPtrArray *effects)
      * this core's notes in, not even itself: it would say them at every step. */
     if (core->my_term && ours && core->term_seen <= core->my_term)
         return introduced(core, effects);
-    if (core->my_term > config->term || core->term_effect)
-        return FALSE; /* taken, not shown yet; or being taken */
-    if (lacks_notes(core))
+    if (core->term_effect || awaits_cib(core) || lacks_notes(core))
         return FALSE;
     if (core->term_tried_ms && core->view->now_ms - core->term_tried_ms < TERM_PAUSE_MS) {
         ha_wake_at(core, core->term_tried_ms + TERM_PAUSE_MS);

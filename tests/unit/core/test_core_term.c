@@ -29,6 +29,28 @@ static void a_lost_term_is_taken_anew(void **state)
     bench_free(&bench);
 }
 
+static void a_cib_from_before_the_term_does_not_stall_the_leader(void **state)
+{
+    Bench bench = bench_leading();
+    bench.world->config->term = 0;
+    give_config(&bench);
+    assert_null(effect(&bench, HA_EFFECT_TERM));
+    assert_true(ha_core_next_deadline(bench.core) <= bench.now_ms + 5000);
+    bench.now_ms += 5000;
+    step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
+    take_term(&bench);
+    assert_int_equal(notes_of(&bench, HA_NOTE_LEADER), 0); /* the group has notes of term 1 */
+    bench.now_ms += 2000;
+    step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
+    take_term(&bench);
+    assert_int_equal(notes_of(&bench, HA_NOTE_LEADER), 2); /* that of term 1 repeated, and the new one */
+    hear_leader(&bench);
+    ask(&bench, HA_REQUEST_DRAIN, "node1", NULL);
+    assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
+    assert_int_equal(effect(&bench, HA_EFFECT_CHANGE)->term, 2);
+    bench_free(&bench);
+}
+
 static void a_term_that_was_refused_is_not_hammered(void **state)
 {
     Bench bench = bench_new();
@@ -370,6 +392,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(writes_bear_the_term_that_was_taken),
         cmocka_unit_test(a_lost_term_is_taken_anew),
+        cmocka_unit_test(a_cib_from_before_the_term_does_not_stall_the_leader),
         cmocka_unit_test(a_term_that_was_refused_is_not_hammered),
         cmocka_unit_test(a_term_whose_answer_is_lost_is_found_in_the_cib),
         cmocka_unit_test(a_term_begins_when_the_group_has_heard_of_it),
