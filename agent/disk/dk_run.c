@@ -422,6 +422,7 @@ gboolean dk_run(const char *vm, const DkRunOutside *outside, GError **error)
     run.copy = dk_copy_read(ST_DISK_COPIES, vm, &why);
     if (run.copy) {
         run.state.id = g_strdup(run.copy->id);
+        tell(&run, DK_STATE_COPYING); /* on saturated storage the first step can outlast the command's patience */
         activate(run.copy);
         while (!(run.copy->off ? dk_off_step(&run) : live_step(&run)))
             ;
