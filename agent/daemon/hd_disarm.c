@@ -6,24 +6,20 @@
  */
 #include "agent/daemon/hd_daemon.h"
 
-#include "agent/base/io_run.h"
-
 #define LEAD 100U /* far more extensions than anybody types */
 
 struct HdDisarm {
-    IoTool *tool;  /* nullable */
     guint missing; /* hosts, at the last look */
     gboolean due;
 };
 
-static void on_written(const IoToolResult *result, gpointer data)
+static void on_raised(const char *error, gpointer data)
 {
     struct HdDisarm *own = data;
 
-    own->tool = NULL;
-    own->due |= result->error != NULL;
-    if (result->error)
-        g_warning("cannot raise the CIB's epoch above that of the hosts that are cut off: %s", result->error);
+    own->due |= error != NULL;
+    if (error)
+        g_warning("cannot raise the CIB's epoch above that of the hosts that are cut off: %s", error);
 }
 
 static void follow(HdDaemon *daemon)
@@ -38,18 +34,10 @@ static void follow(HdDaemon *daemon)
         missing += !((const HaConfigNode *)config->nodes->pdata[i])->heard;
     own->due = leads && (own->due || missing > own->missing);
     own->missing = missing;
-    if (!leads || !own->due || own->tool)
+    if (!leads || !own->due)
         return;
-    g_autofree char *xml = g_strdup_printf("<cib epoch='%" G_GUINT64_FORMAT "'/>", config->epoch + LEAD);
     own->due = FALSE;
-    own->tool = io_tool_run(
-        (const char *const[]){"cibadmin", "--modify", "--xml-text", xml, NULL}, NULL, IO_RUN_QUICK_MS, on_written, own);
+    io_cib_raise_epoch(daemon->cib, config->epoch, LEAD, on_raised, own);
 }
 
-static void stop(HdDaemon *daemon)
-{
-    if (daemon->own.disarm->tool)
-        io_tool_cancel(daemon->own.disarm->tool);
-}
-
-const HdPart hd_part_disarm = {.size = sizeof(struct HdDisarm), .stop = stop, .tick = follow, .config_changed = follow};
+const HdPart hd_part_disarm = {.size = sizeof(struct HdDisarm), .tick = follow, .config_changed = follow};

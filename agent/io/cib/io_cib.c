@@ -107,6 +107,39 @@ void io_cib_send_mark(IoCibRequest *request, const char *path, const char *mark)
     on_write_sent(request, link->cmds->modify(link, path, io_xml_root(doc), link_flags(request->cib) | cib_xpath));
 }
 
+/* ---- the epoch ---- */
+
+#define SCORE_UPDATE (1 << 11) /* cib_score_update. Before 2.1.8 it is implied, and passed on to newer hosts. */
+#define SCORE_SAFE_MAX 900000U /* Pacemaker adds as to a score, which ends at 1,000,000 */
+
+typedef struct {
+    IoCibRaised *raised;
+    gpointer data;
+} Raise;
+
+static void on_raise_answer(xmlNode *message, int call_id, int rc, xmlNode *output, void *data)
+{
+    const Raise *raise = data;
+    raise->raised(rc < 0 ? pcmk_strerror(rc) : NULL, raise->data);
+}
+
+void io_cib_raise_epoch(IoCib *cib, guint64 epoch, guint by, IoCibRaised *raised, gpointer data)
+{
+    Raise raise = {raised, data};
+    cib_t *link = cib->link;
+    g_autofree char *xml = epoch < SCORE_SAFE_MAX ? g_strdup_printf("<cib epoch='epoch+=%u'/>", by)
+                                                  : g_strdup_printf("<cib epoch='%" G_GUINT64_FORMAT "'/>", epoch + by);
+    g_autoptr(xmlDoc) doc = io_xml_parse_whole(xml);
+    int rc = link ? link->cmds->modify(link, NULL, io_xml_root(doc), link_flags(cib) | SCORE_UPDATE) : -ENOTCONN;
+    if (rc < 0 || io_cib_is_file(cib)) {
+        refresh_file(cib);
+        on_raise_answer(NULL, 0, rc, NULL, &raise);
+        return;
+    }
+    link->cmds->register_callback_full(
+        link, rc, link->call_timeout, FALSE, g_memdup2(&raise, sizeof raise), "hactl", on_raise_answer, g_free);
+}
+
 /* ---- the picture ---- */
 
 static void decode(IoCib *cib)

@@ -47,6 +47,19 @@ void io_cib_free(IoCib *cib);
  */
 void io_cib_set_quorate(IoCib *cib, gboolean quorate);
 
+/* @error: borrowed; NULL on success. */
+typedef void IoCibRaised(const char *error, gpointer data);
+
+/**
+ * io_cib_raise_epoch - add @by to the epoch.
+ * @epoch: of the last configuration.
+ * @raised: may be called from within this call, and is not called if the connection is lost first.
+ *
+ * Each host carries out a write on its own copy, even a host that has just joined with an outdated one. An absolute
+ * epoch would make that copy the equal of the others, and Pacemaker could choose it.
+ */
+void io_cib_raise_epoch(IoCib *cib, guint64 epoch, guint by, IoCibRaised *raised, gpointer data);
+
 /**
  * io_cib_take_term - take term @old_term + 1 by compare-and-swap.
  * @old_term: the term that the last configuration showed; 0 when there was none.

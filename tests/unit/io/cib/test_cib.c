@@ -417,11 +417,40 @@ static void test_free_under_way(void **state)
 
 #define CASE(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 
+static void on_raised(const char *error, gpointer data)
+{
+    World *world = data;
+    assert_null(error);
+    world->dones++;
+}
+
+static void assert_raised(World *world, const char *attribute, guint64 known, guint64 expected)
+{
+    start(world, "base.xml", " epoch=\"10\"", attribute);
+    io_cib_raise_epoch(world->cib, known, 100, on_raised, world);
+    run_until(&world->dones, 1);
+    run_until(&world->configs, 2);
+    assert_int_equal(world->config->epoch, expected);
+}
+
+/* An outdated copy must stay behind the copies that the leader knows. */
+static void the_epoch_is_raised_from_that_of_each_copy(void **state)
+{
+    assert_raised(*state, " epoch=\"235\"", 236, 335);
+}
+
+static void the_epoch_is_raised_beyond_the_highest_score(void **state)
+{
+    assert_raised(*state, " epoch=\"999950\"", 999950, 1000050);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(test_first_picture),
         CASE(test_waits_for_pacemaker),
+        CASE(the_epoch_is_raised_from_that_of_each_copy),
+        CASE(the_epoch_is_raised_beyond_the_highest_score),
         CASE(test_take_term),
         CASE(test_first_term),
         CASE(test_change),
