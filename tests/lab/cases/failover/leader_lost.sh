@@ -1,6 +1,17 @@
 #!/bin/bash
-# The leader's host loses power: idle, then in the middle of a drain. Then its hactld hangs in the middle of one: alive, in the group, and silent.
+# The CIB loses the leader's term. The leader's host loses power: idle, then in the middle of a drain. Then its hactld hangs in the middle of one: alive, in the group, and silent.
 source "$(dirname "$0")/../common/lib.sh"
+
+# As when Pacemaker replaces the CIB with the copy of a host that was cut off.
+begin
+term() { hactl status --json | jq .term; }
+lost=$(term)
+on "$ADMIN" cibadmin --modify --xml-text "<nvpair id='hactl-term' value='$((lost - 1)):$(leader)'/>"
+expect 0 hactl group create after-rollback
+expect 0 hactl group delete after-rollback
+(($(term) > lost)) || fail "the leader has term $(term), and had $lost before"
+events_since "$FIRST_EVENT" | jq -e 'any(.[]; tostring | contains("after-rollback"))' >/dev/null || fail "the new term's events are lost"
+say "the CIB has lost term $lost: the leader works on under term $(term)"
 
 begin
 old=$(leader)
@@ -62,13 +73,3 @@ until_true 60 "$old reports again" hactl_ready
 assert_no_restart
 assert_clean
 say "the drain completed under $new, no restart; $old follows"
-
-# As when Pacemaker replaces the CIB with the copy of a host that was cut off.
-term() { hactl status --json | jq .term; }
-lost=$(term)
-on "$ADMIN" cibadmin --modify --xml-text "<nvpair id='hactl-term' value='$((lost - 1)):$new'/>"
-expect 0 hactl group create after-rollback
-expect 0 hactl group delete after-rollback
-(($(term) > lost)) || fail "the leader has term $(term), and had $lost before"
-events_since "$FIRST_EVENT" | jq -e 'any(.[]; .text | test("after-rollback"))' >/dev/null || fail "the new term's events are lost"
-say "the CIB has lost term $lost: the leader works on under term $(term)"

@@ -2,7 +2,7 @@
 # Debian 12 and Debian 13. In a cluster of both, VMs leave the older host live for the newer one, and go back, or the plan says beforehand which can't, and why;
 # hactl says which moves may have no way back. In a cluster of Debian 13 alone moves choose zstd where it suits.
 #
-#   releases.sh [PART...]    parts: both apostrophe model newer
+#   releases.sh [PART...]    parts: both apostrophe model newer disarmed
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}r
 source "$(dirname "$0")/../common/lib.sh"
 
@@ -159,7 +159,29 @@ part_newer() {
     assert_once
 }
 
+epoch() { on "$1" cibadmin --query --xpath /cib --no-children | sed 's/.* epoch="\([0-9]*\)".*/\1/'; }
+has_lead() { (($(epoch "$1") > $(epoch node3) + 50)); }
+older_leads() { hactl_ready && [[ $(leader) == node1 ]]; }
+# Pacemaker 3 expands an addition to the epoch only on request, which the leader on Debian 12 has to make.
+part_disarmed() {
+    local host
+    HOSTS=3
+    cluster_of bookworm,trixie
+    for host in node2 node3; do on "$host" systemctl restart hactld; done
+    until_true 60 "node1 leads" older_leads
+    expect 0 hactl disarm --for 10m
+    lab cut node3 cluster
+    for host in node1 node2; do until_true 60 "$host has a lead over node3" has_lead "$host"; done
+    ! on node2 grep 'epoch+=' /var/log/pacemaker/pacemaker.log || fail "node2 has taken the addition for a value"
+    lab heal
+    until_true 120 "all hosts are back" hactl_ready
+    expect 0 hactl arm
+    assert_no_restart
+    assert_not_fenced
+    say "while the cluster is disarmed, the hosts of both releases take a lead over one that is cut off"
+}
+
 TRIXIE=$(package trixie)
 PACKAGE=$(package bookworm)
-(($#)) || set -- both apostrophe model newer
+(($#)) || set -- both apostrophe model newer disarmed
 for part in "$@"; do "part_$part"; done
