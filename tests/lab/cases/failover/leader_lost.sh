@@ -6,7 +6,11 @@ source "$(dirname "$0")/../common/lib.sh"
 begin
 term() { hactl status --json | jq .term; }
 lost=$(term)
-on "$ADMIN" cibadmin --modify --xml-text "<nvpair id='hactl-term' value='$((lost - 1)):$(leader)'/>"
+if ((lost > 1)); then
+    on "$ADMIN" cibadmin --modify --xml-text "<nvpair id='hactl-term' value='$((lost - 1)):$(leader)'/>"
+else # a CIB from before the first term has none
+    on "$ADMIN" cibadmin --delete --xml-text "<nvpair id='hactl-term'/>"
+fi
 expect 0 hactl group create after-rollback
 expect 0 hactl group delete after-rollback
 (($(term) > lost)) || fail "the leader has term $(term), and had $lost before"
