@@ -23,7 +23,8 @@ typedef struct {
     gboolean had_mover;     /* the source has reported a mover for the mark */
     gboolean switched;      /* the source or Pacemaker has confirmed the switchover */
     gboolean source_failed; /* ha_move_boots */
-    HaVmOrigin origin;      /* the first that the target has reported */
+    gboolean target_failed; /* after the guest's arrival, and before Pacemaker knew of that */
+    HaVmOrigin origin;      /* the first that the target has reported, or the latest if it has failed */
 } Move;
 static const HaRecallKind MOVES = {HA_RECALL_VMS, sizeof(Move), NULL};
 
@@ -132,7 +133,8 @@ static void watch_arrival(const HaView *view, const HaConfigVm *vm, const HaConf
     move->had_mover |= ha_mover_phase(view, vm, NULL) != HA_MARK_UNKNOWN;
     move->switched |=
         ha_mover_phase(view, vm, NULL) == HA_MARK_LEFT || (target && target->pending == HA_OP_MIGRATE_FROM);
-    if (move->origin == HA_ORIGIN_UNKNOWN)
+    move->target_failed |= !move->landed && move->origin == HA_ORIGIN_MIGRATED && !is_online(view, vm->pin);
+    if (move->origin == HA_ORIGIN_UNKNOWN || move->target_failed)
         move->origin = origin_on(view, vm->name, vm->pin);
     if (move->landed)
         return;
@@ -140,7 +142,7 @@ static void watch_arrival(const HaView *view, const HaConfigVm *vm, const HaConf
     /* Fencing erases the source's history, which the CIB may show before the host counts as lost. */
     move->doubtful |= (move->had_source && !source) || (!vm->mark.id && target && target->pending == HA_OP_START);
     move->had_source |= source != NULL;
-    move->source_failed |= move->origin != HA_ORIGIN_MIGRATED && ha_move_boots(view, vm);
+    move->source_failed |= move->origin != HA_ORIGIN_MIGRATED && !move->target_failed && ha_move_boots(view, vm);
 }
 
 void ha_move_interrupted_watch(HaCore *core, const HaConfigVm *vm)
@@ -216,7 +218,9 @@ static void correct_arrival(const Move *move, HaNote *note)
 {
     if (move->source_failed)
         replace(note, HA_NOTE_MOVE_LOST, g_strdup("the source failed, and the VM was restarted on the target"));
-    else if ((move->switched || is_witnessed(note)) && move->origin == HA_ORIGIN_BOOTED)
+    else if (move->target_failed && move->origin == HA_ORIGIN_UNKNOWN)
+        doubt(note);
+    else if ((move->switched || move->target_failed || is_witnessed(note)) && move->origin == HA_ORIGIN_BOOTED)
         replace(
             note, HA_NOTE_MOVE_LANDED, g_strdup("it migrated live, but the target reports that it has booted since"));
     else if (move->switched || is_witnessed(note) || move->origin == HA_ORIGIN_MIGRATED)
