@@ -6,7 +6,7 @@ source "$(dirname "$0")/../common/lib.sh"
 VMS=(vm3 vm4)
 DELAY_S=40
 is_on() { all_run && [[ $(vm_node "$1") == "$2" ]]; } # VM HOST
-recovered() { all_run && [[ ! $(vms_on node3) ]]; }
+recovered() { [[ ! $(vms_on node3) ]] && all_run; } # in this order: the fencing may fall between the two
 explains() { hactl explain "$1" | grep -- "$2"; } # VM TEXT
 placed() { on node1 cibadmin -Q -o resources | grep 'name="hactl-placed"' >/dev/null; }
 not_placed() { ! placed; }
@@ -27,7 +27,8 @@ expect 0 hactl migrate vm4 --to node2
 
 lab power off node3 --hold
 until_true 120 "vm3 has been recovered" recovered
-explains vm3 'node3 is not online'
+expect 0 hactl explain vm3
+expect_out 'node3 is not online'
 lab wait guest vm3
 mark_ticks
 lab power on node3
