@@ -134,6 +134,7 @@ vms_on() { hactl vm list --json | jq -r --arg node "$1" '.vms[] | select(.node =
 vm_node() { hactl vm list --json | jq -r --arg vm "$1" '.vms[] | select(.name == $vm) | .node // ""'; }
 leader() { hactl status --json | jq -r '.leader // ""'; }
 dc() { on "$ADMIN" timeout 5 crmadmin -D -q 2>/dev/null | sed 's/.*: //' || true; } # without a DC crmadmin waits for one
+epoch() { on "$1" cibadmin --query --xpath /cib --no-children | sed 's/.* epoch="\([0-9]*\)".*/\1/'; }
 totem_ms() { on "$ADMIN" corosync-cmapctl -g "runtime.config.totem.$1" | awk '{ print $NF }'; }
 quorate_on() { on "$1" corosync-quorumtool -s 2>/dev/null | grep -q '^Quorate: *Yes'; }
 disk_votes() { on "$1" hactl quorum check >/dev/null; } # the quorum disk, on this host

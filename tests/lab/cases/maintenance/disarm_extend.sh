@@ -4,7 +4,6 @@ source "$(dirname "$0")/../common/disarm_lib.sh"
 
 # shellcheck disable=SC2034 # begin's
 VMS=(vm3)
-epoch() { on "$1" cibadmin --query --xpath /cib --no-children | sed 's/.* epoch="\([0-9]*\)".*/\1/'; }
 majority_leads() { (($(epoch node1) > $(epoch node3) + 50)); }
 is_over() { ((EPOCHSECONDS > first_end)); }
 

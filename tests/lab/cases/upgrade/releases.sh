@@ -159,13 +159,11 @@ part_newer() {
     assert_once
 }
 
-epoch() { on "$1" cibadmin --query --xpath /cib --no-children | sed 's/.* epoch="\([0-9]*\)".*/\1/'; }
 has_lead() { (($(epoch "$1") > $(epoch node3) + 50)); }
 older_leads() { hactl_ready && [[ $(leader) == node1 ]]; }
 # Pacemaker 3 expands an addition to the epoch only on request, which the leader on Debian 12 has to make.
 part_disarmed() {
-    local host
-    HOSTS=3
+    local host HOSTS=3
     cluster_of bookworm,trixie
     for host in node2 node3; do on "$host" systemctl restart hactld; done
     until_true 60 "node1 leads" older_leads
