@@ -71,6 +71,15 @@ assert_clones() {
     done
 }
 
+has_io_error() { vm_json --arg vm "$VM" 'any(.vms[]; .name == $vm and .state == "io-error")'; }
+writes_or_has_io_error() { wrote_more "$VM" "$1" || has_io_error; }
+# A write of the guest that meets the full pool pauses it, which hactl shows a moment later. Records from before that may
+# still be on their way to the recorder.
+resume_after_full_pool() {
+    until_true 240 "the guest writes again, or is paused" writes_or_has_io_error $(($(acknowledged "$VM" | wc -l) + 10))
+    if has_io_error >/dev/null; then act "resumes the paused VM, as advised" hactl vm resume "$VM"; fi
+    until_true 240 "the VM runs" at_rest "$VM"
+}
 step_full_pool() {
     local command
     fit_for_snapshots
@@ -85,7 +94,7 @@ step_full_pool() {
     expect 5 hactl snapshot $command
     expect_err 'not enough free space\|paused'
     free_small_pool
-    until_true 240 "the VM runs" at_rest "$VM"
+    resume_after_full_pool
     act "frees up space, and deletes h$SERIAL" hactl snapshot delete "$VM" "h$SERIAL"
     act "and moves vda back" hactl storage move "$VM" vda --to /srv/vms/a --remove-source
     remove_small_pool
