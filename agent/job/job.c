@@ -487,5 +487,9 @@ CliExit job_resume(const CliRun *run, const HaJob *old, GError **error)
     own.argv = argv + words;
     own.resumed = TRUE;
     CliExit exit = verb->run(&(CliRun){verb, options, run->style, run->all}, error);
+    if (g_error_matches(*error, CLI_ERROR, CLI_EXIT_UNKNOWN)) { /* its VM or host is gone */
+        g_autofree char *why = (*error)->message;
+        (*error)->message = g_strdup_printf("%s; to dismiss the job, run 'hactl job cancel %s'", why, old->id);
+    }
     return exit != CLI_EXIT_DONE || *error || job_close(old->id, HA_JOB_DONE, error) ? exit : CLI_EXIT_FAILED;
 }

@@ -72,5 +72,12 @@ if hactl storage move own --to /srv/squash/sealed >"$WORK/out" 2>"$WORK/err"; th
 expect_err "root_squash"
 expect 0 on "$(vm_node own)" virsh blockcopy own vda /srv/vms/own.copy --transient-job --wait --finish
 drop_vms
+interrupted() { hactl job list --json | jq -r '.jobs[] | select(.subject == "own" and .state == "interrupted") | .id'; }
+id=$(interrupted)
+expect 4 hactl job resume "$id"
+expect_err "no such VM.*hactl job cancel $id"
+expect 0 hactl job cancel "$id"
+[[ ! $(interrupted) ]] || fail "the storage move of the removed VM is still listed as interrupted"
+say "the failed storage move of a VM that was removed is dismissed as advised"
 on "$ADMIN" rm -f /srv/vms/own.copy "$path"
 qemu rm -rf "$CLOSED" /srv/squash/sealed
