@@ -222,6 +222,7 @@ stopped_vm() {
     expect 0 hactl migrate "$NEW"
     say "a stopped VM with a snapshot grew, got a disk and another name, and kept its group, constraint and data"
     remove_vm "$NEW"
+    expect 0 on "$home" virsh undefine "$NEW" # it has the UUID of every later case's web
 }
 
 # Any firmware in flash memory will do: libvirt keeps a file of variables for it, and hactl replicates that.
