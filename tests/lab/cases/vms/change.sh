@@ -221,6 +221,7 @@ stopped_vm() {
     on "$ADMIN" cibadmin --delete -X "<rsc_location id='own'/>"
     expect 0 hactl migrate "$NEW"
     say "a stopped VM with a snapshot grew, got a disk and another name, and kept its group, constraint and data"
+    home=$(vm_node "$NEW") # libvirt's definition has migrated with it
     remove_vm "$NEW"
     expect 0 on "$home" virsh undefine "$NEW" # it has the UUID of every later case's web
 }
