@@ -39,7 +39,7 @@ move_web() {
     wait_drawn 60
 }
 move_busy() {
-    lab shape "$TO" cluster 50mbit
+    lab shape "$TO" cluster 25mbit # at twice that, its dirty pages nearly fit into the longer pause before post-copy
     migrate_and_follow busy --policy never-throttle
     act "busy moves from $FROM to $TO" true
     # shellcheck disable=SC2016
