@@ -253,7 +253,7 @@ static Run prune_on_terminal(CliServer *server, const char *path, const char *ty
         g_subprocess_launcher_new(G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE);
     g_subprocess_launcher_setenv(launcher, "HACTL_SOCKET", cli_server_path(server), TRUE);
     g_subprocess_launcher_take_stdin_fd(launcher, terminal);
-    GSubprocess *child =
+    g_autoptr(GSubprocess) child =
         g_subprocess_launcher_spawn(launcher, NULL, HACTL_PROGRAM, "apply", "--prune", "-f", path, option, NULL);
     assert_non_null(child);
     Run run = run_finish(child);
