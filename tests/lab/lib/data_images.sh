@@ -71,6 +71,7 @@ assert_clones() {
     done
 }
 
+# shellcheck disable=SC2016 # a variable of jq
 has_io_error() { vm_json --arg vm "$VM" 'any(.vms[]; .name == $vm and .state == "io-error")'; }
 writes_or_has_io_error() { wrote_more "$VM" "$1" || has_io_error; }
 # A write of the guest that meets the full pool pauses it, which hactl shows a moment later. Records from before that may
