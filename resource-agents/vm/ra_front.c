@@ -61,16 +61,25 @@ static gboolean is_hung(const RaFront *front)
 
 static gboolean is_too_slow(const RaFront *front, pid_t pid)
 {
-    struct pollfd ended = {.fd = front->probe_us ? pidfd_open(pid, 0) : -1, .events = POLLIN};
+    struct pollfd ended = {.fd = front->late_us ? pidfd_open(pid, 0) : -1, .events = POLLIN};
     int n_ready = -1;
 
     if (ended.fd < 0)
         return FALSE;
     do
-        n_ready = poll(&ended, 1, (int)CLAMP((front->probe_us - g_get_monotonic_time()) / 1000, 0, G_MAXINT));
+        n_ready = poll(&ended, 1, (int)CLAMP((front->late_us - g_get_monotonic_time()) / 1000, 0, G_MAXINT));
     while (n_ready < 0 && errno == EINTR);
     close(ended.fd);
-    return n_ready == 0 && !is_hung(front);
+    return n_ready == 0;
+}
+
+/* To a recurring monitor, a missing QEMU may be a migration or a requested shutdown. Only the agent proper can tell. */
+static gboolean process_decides(const RaFront *front)
+{
+    pid_t pid = 0;
+    RaQemu qemu = {front->proc_dir, front->run_dir, front->vm, NULL};
+
+    return front->probe ? !is_hung(front) : ra_qemu_find(&qemu, &pid) == RA_QEMU_ALIVE;
 }
 
 /* Returns: what it said; -1: it has not begun; -2: it died, or was killed here. */
@@ -79,11 +88,12 @@ static int run(const RaFront *front)
     int status = 0;
     pid_t pid = begin(front);
 
-    if (pid > 0 && is_too_slow(front, pid)) {
-        fputs("the probe is about to time out, so its result is based on the QEMU process alone\n", stderr);
+    if (pid > 0 && is_too_slow(front, pid) && process_decides(front)) {
+        fprintf(stderr, "the %s is about to time out, so its result is based on the QEMU process alone\n",
+            front->probe ? "probe" : "monitor");
         kill(pid, SIGKILL); /* not waited for: it may be stuck in the kernel */
         agent = 0;
-        return -2;
+        return front->probe ? -2 : RA_OK;
     }
     while (pid > 0 && waitpid(pid, &status, 0) < 0)
         ;
@@ -104,7 +114,7 @@ static int answer(const RaFront *front)
     pid_t pid = 0;
     RaQemu qemu = {front->proc_dir, front->run_dir, front->vm, NULL};
 
-    if (front->probe_us && ra_inbound_find(&qemu) == RA_INBOUND_COPYING)
+    if (front->probe && ra_inbound_find(&qemu) == RA_INBOUND_COPYING)
         return RA_NOT_RUNNING;
     ra_qemu_remember(&qemu);
     RaQemuState state = ra_qemu_await(&qemu, front->end_us, &pid);

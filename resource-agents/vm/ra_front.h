@@ -8,8 +8,8 @@
  * reason to fence the host, with all its VMs. The wrapper needs only GLib. While the agent cannot run, the wrapper
  * looks for the VM's QEMU process, and retries, since an upgrade is temporary.
  *
- * It also answers for a probe that is about to time out. Pacemaker would otherwise consider the VM active on this host,
- * and might stop it on the host where it really runs.
+ * It also answers for a monitor that is about to time out, as on an overloaded host. Pacemaker would otherwise restart
+ * a healthy VM. After a probe, it would consider the VM active on this host, and might stop it where it really runs.
  */
 #pragma once
 
@@ -22,7 +22,8 @@ typedef struct {
     const char *vm;
     gint64 end_us;       /* monotonic; an answer is there by then */
     const char *run_dir; /* nullable: where the agent records QEMU processes (ra_qemu.h) */
-    gint64 probe_us;     /* monotonic; for a probe, when the agent proper is given up; 0 for any other action */
+    gint64 late_us;      /* monotonic; for a monitor, when the agent proper is too slow; 0 for any other action */
+    gboolean probe;      /* the monitor does not recur */
 } RaFront;
 
 /** ra_front_run - SIGTERM and SIGINT are passed on to the agent. Returns: an RaExit. */

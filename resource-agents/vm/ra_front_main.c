@@ -71,11 +71,12 @@ int main(int argc, char **argv)
         .resource = resource,
         .vm = front.vm,
     };
-    gboolean probe = g_str_equal(action, "monitor") && g_str_equal(variable("OCF_RESKEY_CRM_meta_interval", "0"), "0");
-    if (ra_after_is_done(&after, probe ? "probe" : action))
-        return probe ? RA_NOT_RUNNING : RA_OK;
-    if (probe)
-        front.probe_us = g_get_monotonic_time() + timeout_ms() * 2 / 3 * 1000;
+    if (g_str_equal(action, "monitor")) {
+        front.probe = g_str_equal(variable("OCF_RESKEY_CRM_meta_interval", "0"), "0");
+        front.late_us = g_get_monotonic_time() + timeout_ms() * 2 / 3 * 1000;
+    }
+    if (ra_after_is_done(&after, front.probe ? "probe" : action))
+        return front.probe ? RA_NOT_RUNNING : RA_OK;
     gint64 paced_us = g_get_monotonic_time() + MIN(timeout_ms() * 2 / 3, PACE_MS) * 1000;
     int code = ra_front_run(&front);
     if (!g_str_has_prefix(action, "migrate_")) /* a migration that is not on record yet can cost a restart */

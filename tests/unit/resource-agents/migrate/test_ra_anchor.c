@@ -119,7 +119,16 @@ static int probe_that_hangs(const World *world)
 {
     g_autofree char *program = g_build_filename(world->dir, "agent", NULL);
     gint64 now_us = g_get_monotonic_time();
-    RaFront front = {program, world->proc, "monitor", "db", now_us + G_USEC_PER_SEC, world->dir, now_us + 200000};
+    RaFront front = {
+        .program = program,
+        .proc_dir = world->proc,
+        .action = "monitor",
+        .vm = "db",
+        .end_us = now_us + G_USEC_PER_SEC,
+        .run_dir = world->dir,
+        .late_us = now_us + 200000,
+        .probe = TRUE,
+    };
 
     put_file(world, "agent", "#!/bin/sh\nkill -STOP $$\n");
     assert_int_equal(g_chmod(program, 0755), 0);

@@ -110,12 +110,47 @@ static void the_end_of_an_upgrade_is_waited_for(void **state)
     assert_int_equal(ask(host, "stop", 600000), RA_OK);
 }
 
+static int ask_late(const Host *host, gboolean probe)
+{
+    RaFront front = {
+        .program = host->program,
+        .proc_dir = host->proc,
+        .action = "monitor",
+        .vm = "web1",
+        .end_us = g_get_monotonic_time(),
+        .late_us = g_get_monotonic_time(),
+        .probe = probe,
+    };
+
+    return ra_front_run(&front);
+}
+
+static void a_slow_monitor_does_not_fail_a_running_vm(void **state)
+{
+    agent_is(*state, "for i in $(seq 300); do sleep 0.2; done; exit 1");
+    runs(*state, TRUE);
+    assert_int_equal(ask_late(*state, FALSE), RA_OK);
+    assert_int_equal(ask_late(*state, TRUE), RA_OK);
+    runs(*state, FALSE);
+    assert_int_equal(ask_late(*state, TRUE), RA_NOT_RUNNING);
+}
+
+/* The agent says "running" while a mover takes the VM away. */
+static void without_qemu_a_slow_monitor_is_waited_for(void **state)
+{
+    agent_is(*state, "sleep 1; exit 0");
+    runs(*state, FALSE);
+    assert_int_equal(ask_late(*state, FALSE), RA_OK);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(the_agent_answers, begin, end),
         cmocka_unit_test_setup_teardown(a_vm_that_runs_is_not_given_up, begin, end),
         cmocka_unit_test_setup_teardown(the_end_of_an_upgrade_is_waited_for, begin, end),
+        cmocka_unit_test_setup_teardown(a_slow_monitor_does_not_fail_a_running_vm, begin, end),
+        cmocka_unit_test_setup_teardown(without_qemu_a_slow_monitor_is_waited_for, begin, end),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
