@@ -109,3 +109,4 @@ foreach(scenario ${HA_SCENARIOS})
     list(APPEND HA_SIM_TESTS sim.scenario-${name})
 endforeach()
 set_tests_properties(${HA_SIM_TESTS} PROPERTIES LABELS sim TIMEOUT 600)
+set_tests_properties(sim.regressions-pins sim.regressions-life PROPERTIES TIMEOUT 2400) # for ASan

@@ -70,6 +70,25 @@ int virDomainGetInfo(virDomainPtr domain, virDomainInfoPtr info)
     return real(domain, info);
 }
 
+#ifdef __SANITIZE_ADDRESS__
+#include <sanitizer/lsan_interface.h>
+
+/* libvirt 11.3 sometimes leaks its client when the server hangs up during virConnectOpen, which then returns nothing to
+ * free. No connection through a socket succeeds in these tests. */
+virConnectPtr virConnectOpen(const char *name)
+{
+    virConnectPtr (*real)(const char *) = dlsym(RTLD_NEXT, __func__);
+
+    if (!strstr(name, "?socket="))
+        return real(name);
+    __lsan_disable();
+    virConnectPtr conn = real(name);
+    __lsan_enable();
+    g_assert(conn == NULL);
+    return conn;
+}
+#endif
+
 static gint forced_state, n_samples; /* a virDomainState for all domains; 0: the test driver's */
 
 int virTypedParamsGetInt(virTypedParameterPtr params, int n, const char *name, int *value)
