@@ -21,7 +21,7 @@ add_executable(test_client test_client.c)
 target_link_libraries(test_client PRIVATE ha_commands ha_sim PkgConfig::CMOCKA)
 target_compile_definitions(test_client PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_test(NAME sim.client COMMAND test_client)
-set_tests_properties(sim.client PROPERTIES LABELS sim TIMEOUT 2400) # ASan makes it eight times slower
+set_tests_properties(sim.client PROPERTIES LABELS sim TIMEOUT 2400) # for ASan
 
 add_subdirectory(admin)
 

@@ -135,12 +135,12 @@ static void a_slow_monitor_does_not_fail_a_running_vm(void **state)
     assert_int_equal(ask_late(*state, TRUE), RA_NOT_RUNNING);
 }
 
-/* The agent says "running" while a mover takes the VM away. */
+/* Only the agent gives this answer, when the VM has left and its mover has died. */
 static void without_qemu_a_slow_monitor_is_waited_for(void **state)
 {
-    agent_is(*state, "sleep 1; exit 0");
+    agent_is(*state, "sleep 1; exit 5");
     runs(*state, FALSE);
-    assert_int_equal(ask_late(*state, FALSE), RA_OK);
+    assert_int_equal(ask_late(*state, FALSE), RA_ERR_INSTALLED);
 }
 
 int main(void)
