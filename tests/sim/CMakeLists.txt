@@ -1,5 +1,12 @@
 # The simulator (agent/sim) tested, and the core by it.
 
+# These tests only compute, so the timeout merely ends a hang. Under the sanitizers, the longest takes a slow machine 1,000 s.
+if(HACTL_SANITIZE)
+    set(HA_SIM_TIMEOUT 3600)
+else()
+    set(HA_SIM_TIMEOUT 1200)
+endif()
+
 # The fake scheduler and the real one plan the same, on what the real adapter writes.
 foreach(name contract overrides)
     add_executable(test_${name} contract/test_${name}.c contract/contract_cib.c contract/contract_compare.c)
@@ -21,7 +28,7 @@ add_executable(test_client test_client.c)
 target_link_libraries(test_client PRIVATE ha_commands ha_sim PkgConfig::CMOCKA)
 target_compile_definitions(test_client PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_test(NAME sim.client COMMAND test_client)
-set_tests_properties(sim.client PROPERTIES LABELS sim TIMEOUT 2400) # for ASan
+set_tests_properties(sim.client PROPERTIES LABELS sim TIMEOUT ${HA_SIM_TIMEOUT})
 
 add_subdirectory(admin)
 
@@ -108,5 +115,4 @@ foreach(scenario ${HA_SCENARIOS})
     add_test(NAME sim.scenario-${name} COMMAND hactl-sim run ${scenario})
     list(APPEND HA_SIM_TESTS sim.scenario-${name})
 endforeach()
-set_tests_properties(${HA_SIM_TESTS} PROPERTIES LABELS sim TIMEOUT 600)
-set_tests_properties(sim.regressions-pins sim.regressions-life PROPERTIES TIMEOUT 2400) # for ASan
+set_tests_properties(${HA_SIM_TESTS} PROPERTIES LABELS sim TIMEOUT ${HA_SIM_TIMEOUT})
