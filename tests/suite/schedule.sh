@@ -130,7 +130,7 @@ finish() { # SLOT STATUS
     elif (($2 == 77)); then
         result=skipped note=$(tail -n 1 "$log")
     elif (($2 != 0)); then
-        note=$(sed -nE '/FAILED[: ] *[^ ]|FAIL  |\(Failed\)/ { s/^ *(FAILED: )?//p; q }' "$log")
+        note=$(sed -nE '/FAILED[: ] *[^ ]|FAIL  |\((Failed|Timeout)\)/ { s/^ *(FAILED: )?//p; q }' "$log")
         : "${note:=$(sed -n '/error:/ { p; q }' "$log")}"
         : "${note:=exit status $2: $(tail -n 1 "$log")}"
     elif [[ $(verdicts "$log" skipped) ]]; then
