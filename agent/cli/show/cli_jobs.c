@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
+#include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_update.h"
@@ -58,11 +59,20 @@ static gint by_start(gconstpointer a, gconstpointer b)
     return (one->version > other->version) - (one->version < other->version);
 }
 
+/* A view that is not sound may lack VMs. A rename is the only job that is resumed without its VM. */
+static HaJob *read_job(const Hactl__View *view, const Hactl__Job *message)
+{
+    HaJob *job = wire_record_read(&wire_job, message);
+    const char *vm = ha_job_vm(job);
+    job->orphaned = vm && cli_view_sound(view) && !cli_view_vm(view, vm) && !g_str_equal(job->command, "vm rename");
+    return job;
+}
+
 GPtrArray *cli_jobs_of(const Hactl__View *view, gboolean ended)
 {
     GPtrArray *jobs = ha_jobs_new();
     for (gsize i = 0; i < view->n_jobs; i++)
-        g_ptr_array_add(jobs, wire_record_read(&wire_job, view->jobs[i]));
+        g_ptr_array_add(jobs, read_job(view, view->jobs[i]));
     for (gsize i = 0; i < view->n_nodes; i++)
         if (view->nodes[i]->drain != HA_DRAIN_NONE)
             add_drain(view, view->nodes[i], jobs);
@@ -88,7 +98,7 @@ HaRemedy cli_jobs_remedy(const HaJob *job)
 {
     if (!ha_job_id_valid(job->id))
         return ha_remedy("remove the cause, then run `hactl update`");
-    if (!job->resumable)
+    if (!job->resumable || job->orphaned)
         return ha_remedy("run `hactl job cancel %s` to clean up", job->id);
     if (job->local)
         return ha_remedy("on %s, run `hactl job resume %s`", job->node, job->id);
@@ -100,7 +110,7 @@ void cli_jobs_problems(const Hactl__View *view, GPtrArray *problems)
     for (gsize i = 0; i < view->n_jobs; i++) {
         if (view->jobs[i]->state != HA_JOB_INTERRUPTED)
             continue;
-        g_autoptr(HaJob) job = wire_record_read(&wire_job, view->jobs[i]);
+        g_autoptr(HaJob) job = read_job(view, view->jobs[i]);
         g_autofree char *title = ha_job_title(job);
         ha_finding_add(problems, "job-interrupted", HA_FINDING_WARNING, job->subject ? job->subject : "cluster",
             cli_jobs_remedy(job), "the job '%s' on %s was interrupted%s%s", title, job->node,

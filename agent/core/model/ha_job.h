@@ -57,6 +57,8 @@ typedef struct {
     GPtrArray *log;   /* char* */
     GPtrArray *words; /* char*: the command line that resumes it, URI-escaped */
     char *directory;  /* nullable: in which to run that */
+
+    gboolean orphaned; /* not in the record: a client found that the VM which it needs to resume is gone */
 } HaJob;
 
 extern const HaRecord ha_job_record, ha_job_file_record;

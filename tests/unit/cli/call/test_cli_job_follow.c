@@ -192,6 +192,38 @@ static void play_to_viewer(CliServer *server, int fd, const WireCall *call, gpoi
         cli_server_send_view(fd, ((Film *)data)->cluster, !call->watch);
 }
 
+static void a_job_whose_vm_is_gone_is_to_be_canceled(void **state)
+{
+    static const struct {
+        const char *command, *subject;
+        gboolean pacemaker;
+        const char *remedy;
+    } rows[] = {
+        {"storage move", "vm1", TRUE, "hactl job resume " ID},
+        {"storage move", "gone", TRUE, "hactl job cancel " ID},
+        {"snapshot delete", "gone", TRUE, "hactl job cancel " ID},
+        {"vm backup", "gone", TRUE, "hactl job cancel " ID},
+        {"storage move", "gone", FALSE, "hactl job resume " ID},
+        {"vm rename", "gone", TRUE, "hactl job resume " ID},
+        {"pool add", "nas", TRUE, "hactl job resume " ID},
+    };
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_auto(Film) film;
+        film_init(&film);
+        add_job(&film, HA_JOB_INTERRUPTED, 0);
+        job.command = (char *)rows[i].command;
+        job.subject = (char *)rows[i].subject;
+        job.has_resumable = job.resumable = TRUE;
+        job.has_log_lines = FALSE;
+        film.cluster->view.pacemaker = rows[i].pacemaker;
+        g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+        g_auto(Run) status = HACTL(server, "status", "--json");
+        assert_has(status.out, rows[i].remedy);
+        g_auto(Run) shown = HACTL(server, "job", "show", ID);
+        assert_has(shown.out, rows[i].remedy);
+    }
+}
+
 static void a_viewer_learns_which_role_the_output_needs(void **state)
 {
     g_auto(Film) film;
@@ -351,6 +383,7 @@ int main(void)
         cmocka_unit_test(an_evacuation_ends_without_standby),
         cmocka_unit_test(an_update_that_was_stopped_is_partial),
         cmocka_unit_test(a_job_ends_with_the_status_of_its_command),
+        cmocka_unit_test(a_job_whose_vm_is_gone_is_to_be_canceled),
         cmocka_unit_test(a_viewer_learns_which_role_the_output_needs),
         cmocka_unit_test(a_job_is_no_obstacle_to_its_own_drain),
         cmocka_unit_test(a_host_that_runs_a_job_is_not_called_empty),
