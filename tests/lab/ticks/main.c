@@ -123,7 +123,7 @@ static void receive_ticks(int fd, struct ha_ticks *ticks)
 static void answer(int listener, struct ha_ticks *ticks)
 {
     char request[REQUEST_SIZE] = "";
-    struct timeval patience = {.tv_sec = 1};
+    struct timeval patience = {.tv_sec = 10};
     double now_ms = clock_ms(CLOCK_MONOTONIC);
     int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
     char *since;
@@ -168,23 +168,31 @@ static _Noreturn void record(const char *address, const char *path)
     }
 }
 
+/* Reads the whole answer before it prints any: a slow reader of stdout would make the server's send time out. */
 static int ask(const char *path, const char *what, const char *since_ms)
 {
     struct sockaddr_un address = unix_address(path);
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
     char part[65536];
+    char *text = NULL;
+    size_t size = 0;
+    FILE *whole = open_memstream(&text, &size);
     ssize_t n;
 
-    if (fd < 0 || connect(fd, (struct sockaddr *)&address, sizeof address) < 0) {
+    if (whole == NULL || fd < 0 || connect(fd, (struct sockaddr *)&address, sizeof address) < 0) {
         fail("ask the recorder at", path);
     }
     if (dprintf(fd, "%s %s", what, since_ms) < 0) {
         fail("ask the recorder at", path);
     }
     while ((n = read(fd, part, sizeof part)) > 0) {
-        fwrite(part, 1, (size_t)n, stdout);
+        fwrite(part, 1, (size_t)n, whole);
     }
-    return n < 0 ? EXIT_FAILURE : EXIT_SUCCESS;
+    if (n < 0 || fclose(whole) != 0 || fwrite(text, 1, size, stdout) != size) {
+        fail("pass on the answer of", path);
+    }
+    free(text);
+    return EXIT_SUCCESS;
 }
 
 int main(int argc, char **argv)

@@ -292,7 +292,7 @@ static void reset(void)
 static void answer(int listener)
 {
     char request[REQUEST_SIZE] = "";
-    struct timeval patience = {.tv_sec = 1};
+    struct timeval patience = {.tv_sec = 10};
     int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
     FILE *to;
 
