@@ -138,7 +138,7 @@ record_report() { # JOB...
 }
 
 record_verdict() { # JOB...: prints the last line of a run, and returns its exit status
-    local job passed=0 failed=0 skipped=0
+    local job passed=0 failed=0 skipped=0 left_out=() unfinished
     echo
     for job in "$@"; do
         [[ ${RESULT[$job]-} == passed || ${UNFINISHED[$job]-} ]] || record_line "$job"
@@ -149,9 +149,12 @@ record_verdict() { # JOB...: prints the last line of a run, and returns its exit
             *) failed=$((failed + 1)) ;;
         esac
     done
-    ((${#UNFINISHED[@]} == 0)) || echo "Cases that have not run: ${#UNFINISHED[@]}. The next call goes on with them."
+    for job in "$@"; do [[ ! ${UNFINISHED[$job]-} || ! ${OPTIONAL[$job]-} ]] || left_out+=("$job"); done
+    unfinished=$((${#UNFINISHED[@]} - ${#left_out[@]}))
+    ((${#left_out[@]} == 0)) || echo "Left out for lack of time; to run them: tests/run --again ${left_out[*]}"
+    ((unfinished == 0)) || echo "Cases that have not run: $unfinished. The next call goes on with them."
     ((skipped == 0)) || echo "Cases with an expected failure: $skipped"
     echo "$passed passed, $failed failed"
     ((failed == 0)) || return 1
-    for job in "${!UNFINISHED[@]}"; do [[ ${OPTIONAL[$job]-} ]] || return 3; done
+    ((unfinished == 0)) || return 3
 }

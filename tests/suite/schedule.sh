@@ -4,7 +4,6 @@
 
 WORK=$TOP/build/suite
 STATE=${HACTL_LAB_STATE:-/var/tmp/hactl-lab}
-OPTIONAL_UNTIL_S=$((35 * 60)) # CI begins no case of its rotation later than this, but retries one like any other
 declare -A UNFINISHED=() SLOT_JOB=() SLOT_PID=() SLOT_BEGUN=() SLOT_KEEPS=() BUILT=()
 FAILED=()
 
@@ -180,7 +179,7 @@ run_jobs() { # AT_ONCE JOB...
         for release in $(releases_for "$job"); do [[ ${BUILT[$release]-} ]] || continue 2; done
         if needs_machine "$job"; then await_slots 0; else await_slots $((at_once - 1)); fi
         ! is_late "$(expected_s "$job")" || continue
-        [[ ! ${OPTIONAL[$job]-} || ! ${UNFINISHED[$job]-} ]] || ((SECONDS < OPTIONAL_UNTIL_S)) || continue
+        [[ ! ${OPTIONAL[$job]-} || ! ${UNFINISHED[$job]-} ]] || ((SECONDS < OPTIONAL[$job])) || continue # a retry is never left out
         for ((slot = 1; ; slot++)); do [[ ${SLOT_PID[$slot]-} ]] || break; done
         start "$slot" "$job"
         ! needs_machine "$job" || await_slots 0
@@ -197,7 +196,7 @@ in_order() {
     for job in "$@"; do
         [[ $job != package/* ]] || continue
         if [[ ${LAB[$job]} =~ ^(own|mixed)$ ]]; then weight=${MINUTES[$job]}; else weight=${job#*/}; fi
-        echo "$([[ $(group_of "$job") == unit ]] && echo 1 || echo "${rank[${LAB[$job]}]}") $weight $job"
+        echo "$([[ ${LAB[$job]}/${IN_CI[$job]-} == none/always ]] && echo 1 || echo "${rank[${LAB[$job]}]}") $weight $job"
     done | sort --stable -k1,1n -k2,2nr | cut -d ' ' -f 3
 }
 

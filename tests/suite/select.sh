@@ -3,8 +3,11 @@
 # The table of cases, and the choice among them. A job is one case on one release: NAME/12 or NAME/13.
 
 JOBS=()
-declare -A LAB=() IN_CI=() MINUTES=() COMMAND=() OPTIONAL=()
+declare -A LAB=() IN_CI=() MINUTES=() COMMAND=()
+declare -A OPTIONAL=() # the jobs that CI may leave out, each with the age of the run in seconds after which it is not begun
 declare -A CODENAME=([12]=bookworm [13]=trixie)
+CI_LATE_S=${HACTL_CI_LATE_S:-$((45 * 60))}
+ROTATION_UNTIL_S=$((35 * 60))
 ROTATION_CASES=3
 ROTATION_CASE_S=240
 CHUNKS_IN_ALL=3 # of each campaign
@@ -28,7 +31,8 @@ cases_load() {
             for release in ${releases//,/ }; do
                 JOBS+=("$one/$release")
                 LAB[$one/$release]=$lab MINUTES[$one/$release]=$minutes COMMAND[$one/$release]=${command:-${script[0]#"$TOP"/}}
-                [[ $ci != *$release* ]] || IN_CI[$one/$release]=yes
+                [[ $ci != *$release* ]] || IN_CI[$one/$release]=always
+                [[ $ci != *"($release)"* ]] || IN_CI[$one/$release]=in_time
             done
         done
     done <"$TOP/tests/suite/cases"
@@ -36,8 +40,8 @@ cases_load() {
 
 group_of() {
     case ${LAB[$1]}/${IN_CI[$1]-} in
-        none/yes) echo unit ;;
-        */yes) echo lab ;;
+        none/?*) echo unit ;;
+        */?*) echo lab ;;
         machines/) echo machines ;;
         campaigns/) echo campaigns ;;
         *) echo long ;;
@@ -65,12 +69,14 @@ select_jobs() { # RELEASE NAME...: sets SELECTED, in the order of the table. REL
     done
 }
 
-# Adds a few long lab cases, by a hash of the commit and their names. They are meant to find regressions, so they have passed before.
-select_rotation() { # RELEASE
+# CI's cases, and a few long lab cases, by a hash of the commit and their names. Those are meant to find regressions, so they have passed before.
+select_ci() { # RELEASE
     local job
+    select_jobs "$1" unit lab
+    for job in "${SELECTED[@]}"; do [[ ${IN_CI[$job]} == always ]] || OPTIONAL[$job]=$CI_LATE_S; done
     for job in $(rotation_ranks "$1" | sort | awk -v n="$ROTATION_CASES" 'NR <= n { print $2 }'); do
         SELECTED+=("$job")
-        OPTIONAL[$job]=yes
+        OPTIONAL[$job]=$ROTATION_UNTIL_S
     done
 }
 
