@@ -72,7 +72,7 @@ diagnose_missing() {
     for vm in $(hactl vm list --json | jq -r '[.vms[] | select(.state != "running")] | sort_by(.wanted != "running")[:10][].name'); do
         for host in $(hosts); do
             printf '%s on %s: %s\n' "$vm" "$host" "$(on "$host" timeout 10 virsh domstate "$vm" --reason 2>&1 | head -n 1)"
-            on "$host" grep -w -- "$vm" /var/log/pacemaker/pacemaker.log | grep -v pacemaker-based | tail -n 30 | cut -c 1-300
+            on "$host" grep -aw -- "$vm" /var/log/pacemaker/pacemaker.log | grep -av pacemaker-based | tail -n 30 | cut -c 1-300
         done
     done
 }

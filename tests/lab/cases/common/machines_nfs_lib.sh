@@ -4,7 +4,7 @@
 GANESHA_LEASE_S=180 # the longest that it allows
 
 asks_to_end_leases() { { hactl check || true; } | tr -s ' \n' ' ' | grep "on node1, [^:]*node$HOSTS: hactl asks the server to end the lease"; }
-say_lease_log() { on "$TO" grep -h 'NFS lease' /var/log/pacemaker/pacemaker.log | tail -n "$1" | sed 's/^/   | /' || true; } # LINES
+say_lease_log() { on "$TO" grep -ah 'NFS lease' /var/log/pacemaker/pacemaker.log | tail -n "$1" | sed 's/^/   | /' || true; } # LINES
 
 # ---- NFS-Ganesha ----
 
