@@ -3,6 +3,7 @@
 # shellcheck disable=SC2016,SC2034 # scripts for the machines are in single quotes; machines.sh reads the variables
 
 OUTAGE_S=200 # by then the clients' pauses between their attempts have stopped growing
+GRACE_S=90   # the server's default
 LATE_S=120
 
 begin_on_nfs() { # one VM on NFS 4.2, and one on NFSv3
@@ -45,7 +46,9 @@ part_nas_reboot() {
 
 # The server ends its grace period when all known clients have reclaimed their locks, so a third client stays away.
 in_grace() { [[ $(on storage cat /proc/fs/nfsd/v4_end_grace) == N ]]; }
-enter_grace() {
+set_grace() { printf '[nfsd]\ngrace-time=%s\n' "$1" | on storage sh -c 'cat >/etc/nfs.conf.d/grace.conf'; } # SECONDS: from the next start
+enter_grace() { # SECONDS
+    set_grace "$1"
     expect 0 on storage sh -ec 'systemctl stop nfs-server nfsdcld
         python3 -c "if 1:
             import sqlite3
@@ -54,6 +57,8 @@ enter_grace() {
             db.execute(\"insert or replace into \x22rec-%016x\x22 (id) values (?)\" % epoch, (b\"absent\",))
             db.commit()"
         systemctl start nfsdcld nfs-server'
+    set_grace "$GRACE_S"
+    [[ $(on storage cat /proc/fs/nfsd/nfsv4gracetime) == "$1" ]] || fail "the server's grace period is not $1 s"
     in_grace || fail "the server is not in its grace period"
     SINCE=$(lab ticks now)
 }
@@ -61,12 +66,12 @@ enter_grace() {
 part_nas_grace() {
     begin nfs1
     FENCINGS=$(fencings)
-    enter_grace
+    enter_grace "$GRACE_S"
     drain_once
     assert_untouched
     until_true 300 "the grace period has ended" eval '! in_grace'
 
-    enter_grace
+    enter_grace $((2 * GRACE_S)) # it must outlast the fencing and one start, which take these hosts up to two minutes
     cut_power
     until_true 300 "nfs1 waits for the server" is_waiting nfs1
     in_grace || fail "the grace period ended before the first start was tried"
