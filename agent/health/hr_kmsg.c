@@ -126,6 +126,38 @@ static void clear_found(Log *log, HaHealthKind kind, const char *part)
     }
 }
 
+/* The kernel derives both the name and the number of a SCSI disk from one index. @device: "8:32".
+ * Returns: (transfer full) "sdc"; NULL if it is no SCSI disk. */
+static char *scsi_disk_of(const char *device)
+{
+    static const guint64 majors[] = {8, 65, 66, 67, 68, 69, 70, 71, 128, 129, 130, 131, 132, 133, 134, 135};
+    char *colon = NULL;
+    guint64 major = g_ascii_strtoull(device, &colon, 10), minor = g_ascii_strtoull(colon + 1, NULL, 10);
+    for (guint64 i = 0; i < G_N_ELEMENTS(majors); i++) {
+        if (majors[i] != major)
+            continue;
+        GString *name = g_string_new("sd");
+        for (guint64 n = ((minor & 0xfff00) | i << 4 | (minor >> 4 & 0xf)) + 1; n; n = (n - 1) / 26)
+            g_string_insert_c(name, 2, (char)('a' + (n - 1) % 26));
+        return g_string_free(name, FALSE);
+    }
+    return NULL;
+}
+
+/* The I/O errors of a path that is back were the path's, not a disk's. An NVMe path's number does not give its name. */
+static void clear_path_errors(Log *log, const char *device)
+{
+    g_autofree char *disk = scsi_disk_of(device);
+    GHashTableIter iter;
+    gpointer value = NULL;
+    g_hash_table_iter_init(&iter, log->by_part);
+    while (g_hash_table_iter_next(&iter, NULL, &value)) {
+        Found *found = value;
+        if (found->rule->by_path && (disk ? g_str_equal(found->part, disk) : g_str_has_prefix(found->part, "nvme")))
+            found->n = 0;
+    }
+}
+
 static char *group(GMatchInfo *match, const char *name)
 {
     char *text = g_match_info_fetch_named(match, name);
@@ -138,6 +170,8 @@ static void take_match(Log *log, guint i, const HrKmsgRule *rule, GMatchInfo *ma
     guint64 count = *n ? g_ascii_strtoull(n, NULL, 10) : 1;
     if (rule->clears) {
         clear_found(log, rule->clears, part);
+        if (rule->clears == HA_HEALTH_PATH)
+            clear_path_errors(log, part);
         return;
     }
     if (is_image(disk) || is_medium(log, *disk ? disk : part))

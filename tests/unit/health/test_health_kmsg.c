@@ -88,6 +88,10 @@ static void however_it_was_saved(void **state)
 static void a_later_line_may_end_a_fault(void **state)
 {
 #define DOWN "[ 1.0] bond0: now running without any active interface!\n"
+#define OUTAGE(disk, path)                                                                                             \
+    "[ 1.0] I/O error, dev " disk ", sector 0 op 0x0:(READ) flags 0x4a00 phys_seg 1 prio class 2\n"                    \
+    "[ 1.1] device-mapper: multipath: 253:1: Failing path " path ".\n"                                                 \
+    "[ 99.0] device-mapper: multipath: 253:1: Reinstating path " path ".\n"
     static const struct {
         const char *text, *judged;
     } logs[] = {
@@ -100,6 +104,14 @@ static void a_later_line_may_end_a_fault(void **state)
         {"[ 1.0] device-mapper: multipath: 254:3: Failing path 8:48.\n"
          "[ 2.0] device-mapper: multipath: 254:3: Reinstating path 8:48.\n",
             "healthy -"},
+        {OUTAGE("sda", "8:0"), "healthy -"},
+        {OUTAGE("sdc", "8:32") OUTAGE("sdc", "8:32"), "healthy -"},
+        {OUTAGE("sdz", "65:144") OUTAGE("sdaa", "65:160") OUTAGE("sddy", "128:0"), "healthy -"},
+        {OUTAGE("sdiw", "8:256") OUTAGE("sdaaa", "131:736"), "healthy -"},
+        {OUTAGE("nvme1n1", "259:3"), "healthy -"},
+        {OUTAGE("sda", "8:32"), "degraded disk sda"},
+        {OUTAGE("nvme0n1", "8:32"), "degraded disk nvme0n1"},
+        {"[ 0.5] critical medium error, dev sdc, sector 8\n" OUTAGE("sdc", "8:32"), "degraded disk sdc"},
     };
     (void)state;
     for (gsize i = 0; i < G_N_ELEMENTS(logs); i++) {
